@@ -16,3 +16,15 @@ programs:
     threads:
       T1: counter.hit(); counter.hit()
       T2: counter.total(); counter.total()
+  - about: One hit is counted. Three threads use the counter at the same time.
+    create: var counter = new HitCounter(); counter.hit()
+    pick: 3
+    threads:
+      Hit: counter.hit()
+      Total: counter.total()
+    afterwards: counter.total()
+  - about: One thread counts 1,100 hits.
+    large: true
+    create: var counter = new HitCounter()
+    threads:
+      T: repeat(1100, i -> counter.hit()); counter.total()

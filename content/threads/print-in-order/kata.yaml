@@ -12,3 +12,4 @@ programs:
       T3: steps.third(() -> print("third"))
       T2: steps.second(() -> print("second"))
       T1: steps.first(() -> print("first"))
+    prints: first second third

@@ -110,6 +110,7 @@ final class GoJudge {
                 "threads", threads,
                 "prints", program.prints().orElse(""),
                 "sequential", program.isSequential(),
+                "depth", program.depth(),
                 "early", !program.measuresTime(),
                 "sequences", Sequences.of(program).text());
     }

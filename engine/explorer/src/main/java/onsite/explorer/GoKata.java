@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 final class GoKata {
     private static final Pattern DECLARATION = Pattern.compile("\\bvar (\\w+) =");
     private static final Pattern NEW = Pattern.compile("\\bnew (\\w+)(<[\\w, ]*>)?\\(");
+    private static final Pattern REPEAT =
+            Pattern.compile("^repeat\\((\\d+), i -> (?:\\{ )?(.*?)(?:; \\})?\\)$");
     private static final Pattern BLOCK = Pattern.compile("\\(\\) -> \\{ (.*?); \\}");
     private static final Pattern LAMBDA = Pattern.compile("\\(\\) -> (\\w+\\(\"[^\"]*\"\\))");
     private static final Pattern PRINTER = Pattern.compile("(\\w+) -> print\\(\"\" \\+ \\1\\)");
@@ -27,8 +29,8 @@ final class GoKata {
 
     private GoKata() {}
 
-    static List<Kata.Program> programs(Kata java) {
-        return java.programs().stream()
+    static List<Kata.Program> programs(List<Kata.Program> java) {
+        return java.stream()
                 .filter(program -> !program.interrupts())
                 .map(program -> program.translated(GoKata::translated))
                 .toList();
@@ -43,6 +45,7 @@ final class GoKata {
         }
         go = DECLARATION.matcher(go).replaceAll("$1 :=");
         go = NEW.matcher(go).replaceAll("New$1(");
+        go = REPEAT.matcher(go).replaceAll("repeat($1, func(i int) { $2 })");
         go = BLOCK.matcher(go).replaceAll("func() { $1 }");
         go = LAMBDA.matcher(go).replaceAll("func() { $1 }");
         go = PRINTER.matcher(go).replaceAll("func($1 int) { print(fmt.Sprint($1)) }");

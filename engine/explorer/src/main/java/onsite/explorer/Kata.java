@@ -122,6 +122,15 @@ public record Kata(
         return inEachLanguage().stream().filter(kata -> kata.language == wanted).findFirst();
     }
 
+    /// How many orders of a program are tried. `limits.properties` has the numbers.
+    public enum Depth {
+        FULL,
+        /// One of many that differ only in which calls meet.
+        PICKED,
+        /// It has too many threads or steps for more than a few orders.
+        LARGE
+    }
+
     /// Threads that use one object, in every order that matters. If there's only one thread, and
     /// the program doesn't say what to print, the thread makes its calls in many random orders.
     ///
@@ -131,12 +140,14 @@ public record Kata(
     /// @param afterwards calls once all threads have ended; may be empty
     /// @param prints a regular expression that everything printed has to match; if it's empty, the
     ///   results have to be those of the reference in some order
+    /// @param depth of the search for a bug
     public record Program(
             String about,
             String create,
             Map<String, List<String>> threads,
             List<String> afterwards,
-            Optional<String> prints) {
+            Optional<String> prints,
+            Depth depth) {
         /// The name under which results and orders show the calls of `afterwards`.
         public static final String AFTERWARDS = "Afterwards";
 
@@ -158,7 +169,8 @@ public record Kata(
                     translation.apply(create),
                     translated,
                     afterwards.stream().map(translation).toList(),
-                    prints);
+                    prints,
+                    depth);
         }
 
         /// The calls of each thread, and those that come afterwards.
@@ -185,7 +197,7 @@ public record Kata(
 
         /// Whether one thread makes the calls in random orders.
         boolean isSequential() {
-            return threads.size() == 1 && prints.isEmpty();
+            return threads.size() == 1 && prints.isEmpty() && depth == Depth.FULL;
         }
     }
 }

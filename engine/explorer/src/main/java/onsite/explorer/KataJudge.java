@@ -217,6 +217,7 @@ public final class KataJudge {
                         "\t",
                         program.prints().orElse(""),
                         "" + program.isSequential(),
+                        program.depth().name(),
                         "" + !program.measuresTime(),
                         "" + sequences.interrupts(),
                         sequences.text())

@@ -3,19 +3,16 @@ package onsite.explorer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.file.Folder;
 import onsite.catalog.file.UnreadableException;
 import onsite.catalog.yaml.Binder;
-import onsite.catalog.yaml.Lines;
 import onsite.catalog.yaml.YamlValue;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Language;
@@ -27,12 +24,10 @@ final class KataReader {
     private static final Pattern ABOUT = Pattern.compile("(?://|#) (.*)\n");
     private static final String REFERENCE = "reference.";
 
-    /// In the folder of a language: its own programs, if translating those of `kata.yaml` isn't
-    /// enough.
+    /// In the folder of a language: more programs, which are written in that language.
     private static final String PROGRAMS = "programs.yaml";
 
     private static final Pattern STORY = Pattern.compile("(?m)^```story$");
-    private static final Pattern THREAD = Pattern.compile("[A-Z][A-Za-z0-9 ]{0,11}");
 
     private KataReader() {}
 
@@ -59,36 +54,16 @@ final class KataReader {
     /// `go/programs.yaml`.
     private record ProgramsFile(List<ProgramEntry> programs) {}
 
-    private record ProgramEntry(
-            String about,
-            String create,
-            YamlValue threads,
-            Optional<String> afterwards,
-            Optional<String> prints) {
-
-        Kata.Program program() {
-            var calls = new LinkedHashMap<String, List<String>>();
-            threads.entries()
-                    .orElse(Map.of())
-                    .forEach((name, value) ->
-                            value.text()
-                                    .ifPresent(text -> calls.put(name, ProgramSource.calls(text))));
-            return new Kata.Program(
-                    about,
-                    create,
-                    calls,
-                    afterwards.map(ProgramSource::calls).orElse(List.of()),
-                    prints);
-        }
-    }
-
     private static Binder binder(Diagnostics diagnostics, Path yaml) {
         return new Binder(diagnostics.in(yaml))
                 .key("type", "class")
                 .usual("aliases", List.of())
+                .usual("large", false)
+                .usual("except", List.of())
+                .range("pick", 2, 3)
                 .range("minutes", 5, 120)
                 .example("threads", "{P: queue.put(\"A\"), C: queue.take()}")
-                .check(ProgramEntry.class, KataReader::checkProgram);
+                .check(ProgramEntry.class, ProgramEntry::check);
     }
 
     /// @return empty if there is a mistake
@@ -134,7 +109,7 @@ final class KataReader {
                             kata.minutes,
                             kata.type,
                             kata.namesElsewhere(),
-                            kata.programs.stream().map(ProgramEntry::program).toList(),
+                            ProgramEntry.programs(kata.programs, Language.JAVA),
                             statement,
                             starter.group(1),
                             given,
@@ -142,7 +117,7 @@ final class KataReader {
                             correct,
                             broken,
                             List.of());
-            return Optional.of(java.with(translations(java, path, folder, diagnostics)));
+            return Optional.of(java.with(translations(java, kata.programs, path, folder, diagnostics)));
         } catch (UnreadableException e) {
             diagnostics.add(path, e);
             return Optional.empty();
@@ -161,35 +136,28 @@ final class KataReader {
     }
 
     private static List<Kata> translations(
-            Kata java, Path path, Folder folder, Diagnostics diagnostics)
+            Kata java, List<ProgramEntry> entries, Path path, Folder folder, Diagnostics diagnostics)
             throws UnreadableException {
         var translations = new ArrayList<Kata>();
         for (Language language : List.of(Language.PYTHON, Language.GO)) {
-            String name = language.id();
-            if (folder.has(name)) {
-                Folder own = folder.folder(name);
-                Optional<List<Kata.Program>> programs =
-                        own.has(PROGRAMS)
-                                ? programs(path.resolve(name), own, diagnostics)
-                                : Optional.of(translated(java, language));
-                if (programs.isPresent()) {
-                    translations.add(java.translated(language, programs.get(), own));
+            if (folder.has(language.id())) {
+                Folder own = folder.folder(language.id());
+                List<Kata.Program> shared = ProgramEntry.programs(entries, language);
+                var programs =
+                        new ArrayList<>(
+                                language == Language.GO
+                                        ? GoKata.programs(shared)
+                                        : PythonKata.programs(shared));
+                if (own.has(PROGRAMS)) {
+                    binder(diagnostics, path.resolve(language.id()).resolve(PROGRAMS))
+                            .read(own.read(PROGRAMS), ProgramsFile.class)
+                            .map(file -> ProgramEntry.programs(file.programs, language))
+                            .ifPresent(programs::addAll);
                 }
+                translations.add(java.translated(language, programs, own));
             }
         }
         return translations;
-    }
-
-    private static List<Kata.Program> translated(Kata java, Language language) {
-        return language == Language.GO ? GoKata.programs(java) : PythonKata.programs(java);
-    }
-
-    /// Programs that are written in Python or Go already.
-    private static Optional<List<Kata.Program>> programs(
-            Path path, Folder folder, Diagnostics diagnostics) throws UnreadableException {
-        return binder(diagnostics, path.resolve(PROGRAMS))
-                .read(folder.read(PROGRAMS), ProgramsFile.class)
-                .map(file -> file.programs.stream().map(ProgramEntry::program).toList());
     }
 
     static List<Kata.Version> versions(Folder kata, String group) throws UnreadableException {
@@ -207,31 +175,5 @@ final class KataReader {
             }
         }
         return versions;
-    }
-
-    private static void checkProgram(ProgramEntry program, Lines lines) {
-        program.threads
-                .entries()
-                .ifPresent(threads -> {
-                    if (threads.isEmpty()) {
-                        program.threads.mistake("a program needs a thread");
-                    }
-                    threads.forEach((name, calls) -> {
-                        if (!THREAD.matcher(name).matches()) {
-                            calls.mistake(
-                                    name
-                                            + " can't name a thread: write a short name that starts"
-                                            + " with a capital letter, such as P1");
-                        }
-                    });
-                });
-        program.prints.ifPresent(prints -> {
-            try {
-                Pattern.compile(prints);
-            } catch (PatternSyntaxException e) {
-                lines.of(program, "prints")
-                        .mistake("this isn't a valid regular expression: " + e.getDescription());
-            }
-        });
     }
 }

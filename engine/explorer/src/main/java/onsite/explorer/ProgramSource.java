@@ -42,37 +42,83 @@ final class ProgramSource {
                 static void pause(long millis) {}
 
                 static void mustForget(Object holder, Object value) {}
+
+                interface Round {
+                    void run(int i) throws Exception;
+                }
+
+                static void repeat(int times, Round round) throws Exception {
+                    for (int i = 0; i < times; i++) {
+                        nextRound();
+                        round.run(i);
+                    }
+                }
+
+                static void nextRound() {}
+            """;
+
+    private static final String SETUP =
+            """
+            static List<Map.Entry<String, Callable<Object>>> setup%d() throws Exception {
+            %s;
+            return List.of(%s);
+            }
+            """;
+
+    private static final String PROGRAM =
+            """
+            static Map<String, List<Map.Entry<String, Callable<Object>>>> program%d() throws Exception {
+            var calls = setup%d();
+            var threads = new LinkedHashMap<String, List<Map.Entry<String, Callable<Object>>>>();
+            %sreturn threads;
+            }
             """;
 
     private ProgramSource() {}
 
+    /// Programs that create the same objects share their calls, because each lambda takes time to
+    /// compile, to rewrite and to link.
     static String of(List<Kata.Program> programs) {
         var source = new StringBuilder(BEGINNING);
+        var setups = new ArrayList<String>();
+        var calls = new ArrayList<List<String>>();
         for (int i = 0; i < programs.size(); i++) {
             Kata.Program program = programs.get(i);
-            source.append("\nstatic Map<String, List<Map.Entry<String, Callable<Object>>>> program")
-                    .append(i)
-                    .append("() throws Exception {\n")
-                    .append(program.create())
-                    .append(";\n")
-                    .append(
-                            "var threads = new LinkedHashMap<String,"
-                                    + " List<Map.Entry<String, Callable<Object>>>>();\n");
-            program.inOrder().forEach((name, calls) -> add(source, name, calls));
-            source.append("return threads;\n}\n");
+            if (indexAdding(setups, program.create()) == calls.size()) {
+                calls.add(new ArrayList<>());
+            }
+            int setup = setups.indexOf(program.create());
+            source.append(
+                    PROGRAM.formatted(i, setup, threads(program, calls.get(setup))));
+        }
+        for (int i = 0; i < setups.size(); i++) {
+            String all =
+                    calls.get(i).stream()
+                            .map(call -> "call(" + literal(call) + ", () -> " + call + ")")
+                            .collect(Collectors.joining(",\n"));
+            source.append(SETUP.formatted(i, setups.get(i), all));
         }
         return source.append("}\n").toString();
     }
 
-    private static void add(StringBuilder source, String thread, List<String> calls) {
-        source.append("threads.put(")
-                .append(literal(thread))
-                .append(", List.of(\n")
-                .append(
-                        calls.stream()
-                                .map(call -> "call(" + literal(call) + ", () -> " + call + ")")
-                                .collect(Collectors.joining(",\n")))
-                .append("));\n");
+    /// @param known calls of the program's setup; gets those that are new
+    private static String threads(Kata.Program program, List<String> known) {
+        var source = new StringBuilder();
+        program.inOrder().forEach((name, calls) -> {
+            String picked =
+                    calls.stream()
+                            .map(call -> "calls.get(" + indexAdding(known, call) + ")")
+                            .collect(Collectors.joining(", "));
+            source.append("threads.put(" + literal(name) + ", List.of(" + picked + "));\n");
+        });
+        return source.toString();
+    }
+
+    private static int indexAdding(List<String> all, String one) {
+        if (!all.contains(one)) {
+            all.add(one);
+        }
+        return all.indexOf(one);
     }
 
     private static String literal(String text) {

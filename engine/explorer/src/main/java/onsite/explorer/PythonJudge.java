@@ -84,6 +84,7 @@ final class PythonJudge {
                 "afterwards", program.afterwards(),
                 "prints", program.prints().orElse(""),
                 "sequential", program.isSequential(),
+                "depth", program.depth(),
                 "early", !program.measuresTime(),
                 "interrupts", sequences.interrupts(),
                 "sequences", sequences.all());

@@ -23,10 +23,8 @@ final class PythonKata {
     private PythonKata() {}
 
     /// Also those that interrupt a thread: they cancel tasks of asyncio.
-    static List<Kata.Program> programs(Kata java) {
-        return java.programs().stream()
-                .map(program -> program.translated(PythonKata::translated))
-                .toList();
+    static List<Kata.Program> programs(List<Kata.Program> java) {
+        return java.stream().map(program -> program.translated(PythonKata::translated)).toList();
     }
 
     /// Translates the few expressions that programs consist of, such as `lock.lockRead()` or `var

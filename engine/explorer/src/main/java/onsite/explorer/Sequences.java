@@ -36,6 +36,9 @@ record Sequences(List<List<Integer>> all, boolean interrupts) {
         if (program.prints().isPresent()) {
             return NONE; // the reference can't make these calls one after another
         }
+        if (program.depth() != Kata.Depth.FULL) {
+            return NONE;
+        }
         List<List<Integer>> parts = parts(program);
         var random = new Random(1);
         var all = new ArrayList<List<Integer>>();
@@ -93,6 +96,7 @@ record Sequences(List<List<Integer>> all, boolean interrupts) {
                 program.create(),
                 threads,
                 List.of(),
-                program.prints());
+                program.prints(),
+                program.depth());
     }
 }

@@ -53,6 +53,7 @@ final class Classes {
                                 })
                         .orElse(ClassHierarchyResolver.defaultResolver());
         var file = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(resolver));
+        models.replaceAll((_, model) -> MethodReferences.asLambdas(file, model));
         models.forEach((name, model) -> woven.put(name, new Weaver(this, model).weave(file)));
     }
 

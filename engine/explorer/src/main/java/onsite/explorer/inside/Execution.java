@@ -76,6 +76,7 @@ final class Execution {
     /// The step at which the program ended.
     private int end;
 
+    private int stepsMax = Limits.STEPS;
     private int jumps;
     private int streak;
     private int streakMax = STREAK_MAX;
@@ -114,7 +115,13 @@ final class Execution {
     }
 
     boolean overran() {
-        return steps > Limits.STEPS;
+        return steps > stepsMax;
+    }
+
+    /// The program repeats a call, so it's no wonder that its thread does the same again.
+    void nextRound() {
+        stepsMax = steps + Limits.STEPS;
+        advances();
     }
 
     /// Whether it ended because threads kept each other busy, and nothing came of it.

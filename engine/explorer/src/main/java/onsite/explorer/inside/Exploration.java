@@ -60,6 +60,21 @@ final class Exploration {
         return Optional.ofNullable(shortest).map(found -> diagnosis.explain(repeated(found)));
     }
 
+    /// Tries only simple orders.
+    ///
+    /// @return empty also if we can't follow it: correct code may wait by looking again and again
+    Optional<Finding> glance(boolean large) {
+        try {
+            return large
+                    ? explore(0, Limits.LARGE_RUNS)
+                    : explore(1, Limits.PICKED_RUNS)
+                            .or(this::race)
+                            .or(() -> explore(Limits.DEVIATIONS + 1, Limits.PICKED_RUNS));
+        } catch (Unsupported e) {
+            return Optional.empty();
+        }
+    }
+
     /// Threads that used an object at the same time, although all results were right.
     Optional<Finding> race() {
         return Optional.ofNullable(race).map(found -> explainRace(repeated(found)));

@@ -19,6 +19,9 @@ public final class Limits {
     static final int JUMPS_AFTERWARDS = of("jumpsAfterwards");
     static final int RUNS = of("runs");
     static final int ALL_RUNS = of("allRuns");
+    static final int RUNS_MIN = of("runsMin");
+    static final int PICKED_RUNS = of("pickedRuns");
+    static final int LARGE_RUNS = of("largeRuns");
     static final int MORE_RUNS = of("moreRuns");
     static final int MORE_STEPS = of("moreSteps");
 

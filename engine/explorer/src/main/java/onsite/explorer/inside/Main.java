@@ -21,9 +21,6 @@ import java.util.regex.Pattern;
 ///
 /// Prints lines of fields separated by tabs; `Report` reads them.
 public final class Main {
-    /// Orders that a search tries even if others have used up all of them.
-    private static final int RUNS_MIN = 300;
-
     private final StringBuilder text = new StringBuilder();
 
     private Main() {}
@@ -32,12 +29,14 @@ public final class Main {
     ///
     /// @param prints a regular expression that everything printed has to match, if there is one
     /// @param sequential whether only sequences of calls matter, because there's only one thread
+    /// @param depth the name of a `Kata.Depth`
     /// @param early whether timeouts may end although threads could still run
     /// @param interrupts whether these sequences interrupt calls that wait
     /// @param sequences see [Sequences#explore(String)]
     private record Task(
             Optional<Pattern> prints,
             boolean sequential,
+            String depth,
             boolean early,
             boolean interrupts,
             String sequences) {
@@ -46,9 +45,10 @@ public final class Main {
             return new Task(
                     Optional.of(fields[0]).filter(text -> !text.isEmpty()).map(Pattern::compile),
                     Boolean.parseBoolean(fields[1]),
-                    Boolean.parseBoolean(fields[2]),
+                    fields[2],
                     Boolean.parseBoolean(fields[3]),
-                    fields[4]);
+                    Boolean.parseBoolean(fields[4]),
+                    fields[5]);
         }
     }
 
@@ -108,12 +108,20 @@ public final class Main {
             broken = i;
         }
         var explorations = new LinkedHashMap<Integer, Exploration>();
+        var picked = new LinkedHashMap<Integer, Exploration>();
+        var large = new LinkedHashMap<Integer, Exploration>();
         for (int i = 0; i < tasks.size(); i++) {
             if (!tasks.get(i).sequential) {
                 var specification = new Specification(new Program(reference, i));
                 var diagnosis = new Diagnosis(specification, tasks.get(i).prints.orElse(null));
                 var program = new Program(submitted, i);
-                explorations.put(i, new Exploration(program, diagnosis, tasks.get(i).early, seed));
+                var alike =
+                        switch (tasks.get(i).depth) {
+                            case "PICKED" -> picked;
+                            case "LARGE" -> large;
+                            default -> explorations;
+                        };
+                alike.put(i, new Exploration(program, diagnosis, tasks.get(i).early, seed));
             }
         }
         try {
@@ -127,8 +135,9 @@ public final class Main {
         }
         if (rule.isPresent()) {
             print(broken, rule.get());
-        } else {
-            print("passed", "" + runs(explorations));
+        } else if (!finds(picked, each -> each.glance(false))
+                && !finds(large, each -> each.glance(true))) {
+            print("passed", "" + (runs(explorations) + runs(picked) + runs(large)));
         }
     }
 
@@ -150,7 +159,7 @@ public final class Main {
             Function<Exploration, Optional<Finding>> search =
                     program -> {
                         int left = Limits.ALL_RUNS - runs(programs);
-                        return program.explore(level, Math.max(RUNS_MIN, left / searches[0]--));
+                        return program.explore(level, Math.max(Limits.RUNS_MIN, left / searches[0]--));
                     };
             // A wrong result explains more than a data race, so it gets a chance first.
             if (finds(programs, search) || level > 0 && finds(programs, Exploration::race)) {

@@ -198,6 +198,11 @@ public final class StaticStandIns {
         }
     }
 
+    /// A round of `repeat` begins.
+    public static void nextRound() {
+        Execution.current.nextRound();
+    }
+
     /// Complains if an object of the submission still refers to a value.
     public static void mustForget(Object holder, Object value) {
         if (new Reachable(value).from(holder)) {

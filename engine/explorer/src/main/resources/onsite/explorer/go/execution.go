@@ -107,6 +107,7 @@ type execution struct {
 	now        int64
 	timers     []*timer
 	steps      int
+	roundBegan int // the step, if the program repeats a call
 	switches   int
 	moments    int
 	printed    []string
@@ -327,13 +328,24 @@ func (x *execution) timePasses() bool {
 	if next == 0 {
 		return false
 	}
-	x.timeJumps++
+	if !x.isPausing() { // a pause ends by itself, however often others wake up before
+		x.timeJumps++
+	}
 	if x.timeJumps > limitJumps || x.timeJumps > limitJumpsAfterwards && x.callsAreOver() {
 		x.isEndless = true
 		return false
 	}
 	x.passTime(next)
 	return true
+}
+
+func (x *execution) isPausing() bool {
+	for _, each := range x.workers {
+		if !each.finished && each.action == "pause" {
+			return true
+		}
+	}
+	return false
 }
 
 func (x *execution) passTime(next int64) {
@@ -399,7 +411,7 @@ func (x *execution) endIfDead() {
 func (x *execution) step() {
 	x.endIfDead()
 	x.steps++
-	if x.steps > limitSteps {
+	if x.steps > x.roundBegan+limitSteps {
 		x.giveUp("Your code needs more steps than Onsite can follow. Look for a loop that runs too often.")
 	}
 }

@@ -24,6 +24,7 @@ type onsiteKataProgram struct {
 	submitted, reference func(*onsiteProgram)
 	prints               string
 	sequential           bool   // only sequences matter, because there's only one thread
+	depth                string // the name of a Kata.Depth
 	early                bool   // timeouts may end although goroutines could still run
 	sequences            string // see sequences.explore
 }
@@ -76,6 +77,29 @@ func (e *exploration) explore(deviations, runsMax int) *finding {
 		return nil
 	}
 	return e.diagnosis.explain(e.again(shortest))
+}
+
+// glance tries only simple orders. It also returns nil if we can't follow them: correct code may wait
+// by looking again and again.
+func (e *exploration) glance(large bool) *finding {
+	defer func() {
+		if reason := recover(); reason != nil {
+			if _, ok := reason.(unsupported); !ok {
+				panic(reason)
+			}
+		}
+	}()
+	deviations, runsMax := 1, limitPickedRuns
+	if large {
+		deviations, runsMax = 0, limitLargeRuns
+	}
+	if shortest, _ := e.shortest(deviations, runsMax, false); shortest != nil {
+		return e.diagnosis.explain(e.again(shortest))
+	}
+	if e.race != nil {
+		return explainRace(e.again(e.race))
+	}
+	return nil
 }
 
 // shortest returns the shortest order that shows a bug, and whether it tried all orders.
@@ -152,7 +176,7 @@ func found(programs []onsiteKataProgram, file string, seed int) (lines [][]strin
 				broken = reportRule(i, rule)
 			}
 		}
-		if !each.sequential {
+		if !each.sequential && each.depth == "FULL" {
 			explorations[i] = newExploration(each, seed)
 			searches += limitDeviations + 1
 		}
@@ -168,7 +192,11 @@ func found(programs []onsiteKataProgram, file string, seed int) (lines [][]strin
 					left -= other.runs
 				}
 			}
-			f := each.explore(deviations, left/searches)
+			share := left / searches
+			if share < limitRunsMin {
+				share = limitRunsMin
+			}
+			f := each.explore(deviations, share)
 			searches--
 			if f != nil {
 				return report(file, i, f)
@@ -190,6 +218,18 @@ func found(programs []onsiteKataProgram, file string, seed int) (lines [][]strin
 			return report(file, i, explainLeak(each.again(each.leak)))
 		}
 		runs += each.runs
+	}
+	for _, depth := range []string{"PICKED", "LARGE"} {
+		for i, each := range programs {
+			if each.depth != depth {
+				continue
+			}
+			e := newExploration(each, seed)
+			if f := e.glance(depth == "LARGE"); f != nil {
+				return report(file, i, f)
+			}
+			runs += e.runs
+		}
 	}
 	return [][]string{{"passed", strconv.Itoa(runs)}}
 }

@@ -187,6 +187,15 @@ func onsitePause(milliseconds int) {
 	x.block(func() bool { return false }, "pause", nil, x.now+int64(milliseconds)*1_000_000)
 }
 
+func onsiteRepeat(times int, round func(int)) {
+	x := current
+	for i := 0; i < times; i++ {
+		x.roundBegan = x.steps
+		x.advances()
+		round(i)
+	}
+}
+
 // onsiteMeeting is a barrier: each goroutine waits until all of them have arrived.
 type onsiteMeeting struct {
 	size, arrived, round int

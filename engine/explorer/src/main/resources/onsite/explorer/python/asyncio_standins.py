@@ -1,6 +1,7 @@
 """What `asyncio` offers: the real thing, which also tells what it does."""
 
 import asyncio
+import sys
 
 import execution
 from execution import Killed, refuse
@@ -80,6 +81,12 @@ class Condition(asyncio.Condition):
         self._lock._waking.add(me)
         try:
             await super().wait()
+        except asyncio.CancelledError:
+            # Since 3.13, a task that was woken and canceled passes the wake-up on. The verdict
+            # shouldn't depend on the version.
+            if sys.version_info < (3, 13) and self.locked() and sleeper not in self._sleepers:
+                self.notify()
+            raise
         finally:
             self._lock._waking.discard(me)
             if sleeper in self._sleepers:

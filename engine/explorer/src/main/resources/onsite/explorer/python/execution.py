@@ -119,6 +119,7 @@ class Execution:
         self.unsupported = None
         self.now = 0
         self.steps = 0
+        self.steps_max = limits.STEPS
         self.switches = 0
         self.moments = 0
         self.printed = []
@@ -288,13 +289,18 @@ class Execution:
         if self.dead:
             raise Killed
         self.steps += 1
-        if self.steps > limits.STEPS:
+        if self.steps > self.steps_max:
             self.fail(
                 Unsupported(
                     "Your code needs more steps than Onsite can follow."
                     " Look for a loop that runs too often."
                 )
             )
+
+    def next_round(self):
+        """The program repeats a call, so it's no wonder that its thread does the same again."""
+        self.steps_max = self.steps + limits.STEPS
+        self.progress.advances(self.steps)
 
     def fail(self, unsupported):
         """Ends the run, because we can't check the submission."""

@@ -65,6 +65,18 @@ class Exploration:
                 break
         return shortest and self._diagnosis.explain(self._run(*shortest[1:], traced=True))
 
+    def glance(self, large):
+        """Tries only simple orders.
+
+        Also returns None if we can't follow it: correct code may wait by looking again and again.
+        """
+        try:
+            if large:
+                return self.explore(0, limits.LARGE_RUNS, 0)
+            return self.explore(1, limits.PICKED_RUNS, limits.PICKED_RUNS)
+        except Unsupported:
+            return None
+
     def _run(self, search, contention, traced=False):
         self.runs += 1
         contention.begin_run()
@@ -144,18 +156,25 @@ def found(task, seed, more=limits.MORE_RUNS):
     """What the exploration found, as a list of lines."""
     broken = None
     try:
-        programs, broken = explorations(task, seed)
+        every, broken = explorations(task, seed)
+        depths = [program["depth"] for program in task["programs"]]
+        programs = [(number, each) for number, each in every if depths[number] == "FULL"]
         searches = (limits.DEVIATIONS + 1) * len(programs)
         for deviations in range(limits.DEVIATIONS + 1):
             for number, program in programs:
                 left = limits.ALL_RUNS - sum(each.runs for _, each in programs)
-                finding = program.explore(deviations, left // searches, more)
+                finding = program.explore(deviations, max(limits.RUNS_MIN, left // searches), more)
                 searches -= 1
                 if finding:
                     return report(task, number, finding)
         if broken:  # what happens between threads explains more
             return broken_rule(*broken)
-        return [("passed", sum(each.runs for _, each in programs))]
+        for depth in ("PICKED", "LARGE"):
+            for number, program in every:
+                finding = depths[number] == depth and program.glance(depth == "LARGE")
+                if finding:
+                    return report(task, number, finding)
+        return [("passed", sum(each.runs for _, each in every))]
     except SyntaxError as error:
         return [("rejected", error.lineno or 0, error.offset or 0, error.msg)]
     except Misfit as error:

@@ -113,7 +113,7 @@ def alone(program, calls):
 def _make(run, me, call, code, variables):
     me.call = call
     try:
-        result = repr(eval(code, variables))
+        result = returned(eval(code, variables))
     except Killed:
         raise
     except Unsupported as error:
@@ -124,6 +124,11 @@ def _make(run, me, call, code, variables):
         call.raised(run, error)
     else:
         call.is_over(run, result)
+
+
+def returned(value):
+    """The same text for equal numbers, such as 0 and 0.0."""
+    return repr(int(value) if isinstance(value, float) and value.is_integer() else value)
 
 
 def word(thing):
@@ -167,8 +172,14 @@ def _functions(run):
         run.tell(f"pauses for {milliseconds} ms")
         run.wait(lambda: False, "pause", None, milliseconds / 1000)
 
+    def repeat(times, call):
+        for i in range(times):
+            run.next_round()
+            call(i)
+
     return {
         "print": say,
+        "repeat": repeat,
         "pause": pause,
         "fail": fail,
         "must_forget": must_forget,

@@ -256,17 +256,17 @@ class BrokenBarrierError(RuntimeError):
 
 class Barrier(Shared):
     def __init__(self, parties, action=None, timeout=None):
-        if timeout is not None:
-            refuse("a Barrier with a timeout")
         self.parties = parties
+        self.broken = False
+        self._timeout = timeout
         self._action = action
         self._round = 0
         self.n_waiting = 0
 
     def wait(self, timeout=None):
-        if timeout is not None:
-            refuse("a Barrier with a timeout")
         self._reach()
+        if self.broken:
+            raise BrokenBarrierError
         index, mine = self.n_waiting, self._round
         self.n_waiting += 1
         self._tell("waits at")
@@ -277,7 +277,12 @@ class Barrier(Shared):
             self._round += 1
             _run().changed()
         else:
-            _run().wait(lambda: self._round != mine, "wait")
+            seconds = self._timeout if timeout is None else timeout
+            _run().wait(lambda: self._round != mine or self.broken, "wait", None, seconds)
+            if self._round == mine:
+                self.broken = True
+                _run().changed()
+                raise BrokenBarrierError
         return index
 
 

@@ -458,7 +458,7 @@ async def _make(run, me, call, code, variables):
     me.call = call
     run.began(me)
     try:
-        result = repr(await _evaluated(code, variables))
+        result = program.returned(await _evaluated(code, variables))
     except (Killed, GeneratorExit):
         raise
     except Unsupported as error:
@@ -529,6 +529,11 @@ def _functions(run):
         run.tell(f"pauses for {milliseconds} ms")
         await run.arrival("pause", seconds=milliseconds / 1000)
 
+    async def repeat(times, call):
+        for i in range(times):
+            run.next_round()
+            await call(i)
+
     def interrupt(name):
         """Cancels what a task waits for. If it doesn't wait, nothing happens."""
         worker = next(each for each in run.workers if each.name == name)
@@ -556,6 +561,7 @@ def _functions(run):
         "_value": _value,
         "print": say,
         "pause": pause,
+        "repeat": repeat,
         "fail": program.fail,
         "must_forget": program.must_forget,
         "CancelledError": asyncio.CancelledError,

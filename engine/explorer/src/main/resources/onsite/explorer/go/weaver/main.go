@@ -40,6 +40,7 @@ type program struct {
 	}
 	Prints     string
 	Sequential bool
+	Depth      string
 	Early      bool
 	Sequences  string
 }
@@ -53,7 +54,7 @@ func unsupported(file string, line int, what string) rejection {
 
 const programFile = "onsite_programs.go"
 
-var functions = map[string]string{"print": "onsitePrint", "pause": "onsitePause", "newMeeting": "onsiteNewMeeting", "mustForget": "onsiteMustForget"}
+var functions = map[string]string{"print": "onsitePrint", "pause": "onsitePause", "repeat": "onsiteRepeat", "newMeeting": "onsiteNewMeeting", "mustForget": "onsiteMustForget"}
 
 func main() {
 	if os.Args[1] == "packages" {
@@ -93,8 +94,8 @@ func printProgram(t task, source string, imports map[string]bool) {
 	fmt.Println(source)
 	fmt.Println("func main() {\nonsiteExplore([]onsiteKataProgram{")
 	for i, each := range t.Programs {
-		fmt.Printf("{submitted_program%d, reference_program%d, %q, %t, %t, %q},\n",
-			i, i, each.Prints, each.Sequential, each.Early, each.Sequences)
+		fmt.Printf("{submitted_program%d, reference_program%d, %q, %t, %q, %t, %q},\n",
+			i, i, each.Prints, each.Sequential, each.Depth, each.Early, each.Sequences)
 	}
 	fmt.Printf("}, %q, %d)\n}\n", t.File, t.Times)
 }
@@ -228,7 +229,7 @@ func programSource(programs []program) string {
 	var source strings.Builder
 	source.WriteString("package kata\n")
 	for i, each := range programs {
-		fmt.Fprintf(&source, "func onsite_program%d(print func(string), pause func(int), newMeeting func(int) interface{ Wait() }, mustForget func(any, int)) {\n%s\n", i, each.Create)
+		fmt.Fprintf(&source, "func onsite_program%d(print func(string), pause func(int), repeat func(int, func(int)), newMeeting func(int) interface{ Wait() }, mustForget func(any, int)) {\n%s\n", i, each.Create)
 		for _, thread := range each.Threads {
 			fmt.Fprintf(&source, "_ = func() {\n%s\n}\n", strings.Join(thread.Calls, "\n"))
 		}
@@ -339,9 +340,26 @@ func (w *weaver) file(file *ast.File) {
 			if d.Body == nil {
 				w.refuse("a function without a body", d)
 			}
+			w.rejectCopiedLock(d)
 			w.function(d)
 		case *ast.GenDecl:
 			w.declaration(d)
+		}
+	}
+}
+
+// rejectCopiedLock reports what go vet does: a method whose receiver is a copy locks only that copy.
+func (w *weaver) rejectCopiedLock(f *ast.FuncDecl) {
+	if f.Recv == nil {
+		return
+	}
+	receiver := f.Recv.List[0].Type
+	fields, ok := w.info.TypeOf(receiver).Underlying().(*types.Struct)
+	for i := 0; ok && i < fields.NumFields(); i++ {
+		if name := fields.Field(i).Type().String(); name == "sync.Mutex" || name == "sync.RWMutex" {
+			at := w.files.Position(receiver.Pos())
+			panic(rejection{"rejected", strconv.Itoa(at.Line), strconv.Itoa(at.Column),
+				f.Name.Name + " gets a copy of the lock, which protects nothing: write *" + types.ExprString(receiver)})
 		}
 	}
 }

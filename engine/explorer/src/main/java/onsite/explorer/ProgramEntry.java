@@ -1,0 +1,101 @@
+package onsite.explorer;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import onsite.catalog.yaml.Lines;
+import onsite.catalog.yaml.YamlValue;
+import onsite.exercise.Language;
+
+/// A program as its author writes it. `content/threads/README.md` explains the keys.
+///
+/// @param pick makes one program of every combination of so many threads
+/// @param except languages that don't get it
+record ProgramEntry(
+        String about,
+        String create,
+        YamlValue threads,
+        Optional<String> afterwards,
+        Optional<String> prints,
+        Optional<Integer> pick,
+        boolean large,
+        List<Language> except) {
+    private static final Pattern THREAD = Pattern.compile("[A-Z][A-Za-z0-9 ]{0,11}");
+
+    static List<Kata.Program> programs(List<ProgramEntry> entries, Language language) {
+        return entries.stream()
+                .filter(entry -> !entry.except.contains(language))
+                .flatMap(entry -> entry.programs().stream())
+                .toList();
+    }
+
+    private List<Kata.Program> programs() {
+        var calls = new LinkedHashMap<String, List<String>>();
+        threads.entries()
+                .orElse(Map.of())
+                .forEach((name, value) ->
+                        value.text().ifPresent(text -> calls.put(name, ProgramSource.calls(text))));
+        if (pick.isEmpty()) {
+            return List.of(program(calls));
+        }
+        return combinations(List.copyOf(calls.values()), pick.get()).stream()
+                .map(picked -> program(numbered(picked)))
+                .toList();
+    }
+
+    private Kata.Program program(Map<String, List<String>> calls) {
+        List<String> last = afterwards.map(ProgramSource::calls).orElse(List.of());
+        Kata.Depth depth =
+                large ? Kata.Depth.LARGE : pick.isPresent() ? Kata.Depth.PICKED : Kata.Depth.FULL;
+        return new Kata.Program(about, create, calls, last, prints, depth);
+    }
+
+    /// The order doesn't matter, and the same one may be picked several times.
+    private static <T> List<List<T>> combinations(List<T> all, int size) {
+        if (size == 0) {
+            return List.of(List.of());
+        }
+        var combinations = new ArrayList<List<T>>();
+        for (int last = 0; last < all.size(); last++) {
+            for (List<T> others : combinations(all.subList(0, last + 1), size - 1)) {
+                var combination = new ArrayList<>(others);
+                combination.add(all.get(last));
+                combinations.add(combination);
+            }
+        }
+        return combinations;
+    }
+
+    private static Map<String, List<String>> numbered(List<List<String>> threads) {
+        var named = new LinkedHashMap<String, List<String>>();
+        threads.forEach(calls -> named.put("T" + (named.size() + 1), calls));
+        return named;
+    }
+
+    void check(Lines lines) {
+        threads.entries()
+                .ifPresent(all -> {
+                    if (all.isEmpty()) {
+                        threads.mistake("a program needs a thread");
+                    }
+                    all.forEach((name, calls) -> {
+                        if (!THREAD.matcher(name).matches()) {
+                            calls.mistake(
+                                    name
+                                            + " can't name a thread: write a short name that starts"
+                                            + " with a capital letter, such as P1");
+                        }
+                    });
+                });
+        try {
+            prints.ifPresent(Pattern::compile);
+        } catch (PatternSyntaxException e) {
+            lines.of(this, "prints")
+                    .mistake("this isn't a valid regular expression: " + e.getDescription());
+        }
+    }
+}
