@@ -9,6 +9,8 @@ class GoKataTest {
     void translatesPrograms() {
         assertThat(GoKata.translated("var queue = new BoundedQueue<String>(1)"))
                 .isEqualTo("queue := NewBoundedQueue(1)");
+        assertThat(GoKata.translated("repeat(9, i -> queue.put(\"A\"))"))
+                .isEqualTo("repeat(9, func(i int) { queue.Put(\"A\") })");
         assertThat(GoKata.translated("lock.lockRead()")).isEqualTo("lock.LockRead()");
         assertThat(GoKata.translated("steps.first(() -> print(\"first\"))"))
                 .isEqualTo("steps.First(func() { print(\"first\") })");

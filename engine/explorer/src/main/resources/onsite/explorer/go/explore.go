@@ -231,6 +231,10 @@ func found(programs []onsiteKataProgram, file string, seed int) (lines [][]strin
 			runs += e.runs
 		}
 	}
+	if onsiteCopiesLock != "" { // we don't see the copy being made, so no order shows it
+		return [][]string{{"failed", "0", "Data race", onsiteCopiesLock + " has a value receiver, so it " +
+			"copies the lock while others use it. Give it a pointer receiver."}}
+	}
 	return [][]string{{"passed", strconv.Itoa(runs)}}
 }
 

@@ -83,6 +83,7 @@ func main() {
 	reference := woven(t, "reference", t.Reference, nil, imports)
 	submission := woven(t, "submitted", t.Submission, reference.methods, imports)
 	printProgram(t, submission.source+reference.source, imports)
+	fmt.Printf("const onsiteCopiesLock = %q\n", submission.copiesLock)
 }
 
 func printProgram(t task, source string, imports map[string]bool) {
@@ -102,8 +103,9 @@ func printProgram(t task, source string, imports map[string]bool) {
 
 // result is the source of one solution, and the methods and functions that programs may call.
 type result struct {
-	source  string
-	methods map[string]string
+	source     string
+	methods    map[string]string
+	copiesLock string
 }
 
 func woven(t task, prefix, source string, wanted map[string]string, imports map[string]bool) result {
@@ -150,7 +152,7 @@ func woven(t task, prefix, source string, wanted map[string]string, imports map[
 			number++
 		}
 	}
-	return result{w.out.String(), methods(pkg, t.Class)}
+	return result{w.out.String(), methods(pkg, t.Class), copiesLock(pkg, t.Class, wanted)}
 }
 
 var clause = regexp.MustCompile(`(?m)^\s*package\s+\w+`)
@@ -314,6 +316,28 @@ func methods(pkg *types.Package, class string) map[string]string {
 	return all
 }
 
+// copiesLock returns one of the wanted methods whose receiver is a copy of a struct with a lock, or "".
+func copiesLock(pkg *types.Package, class string, wanted map[string]string) string {
+	object := pkg.Scope().Lookup(class)
+	if object == nil {
+		return ""
+	}
+	hasLock := false
+	fields, ok := object.Type().Underlying().(*types.Struct)
+	for i := 0; ok && i < fields.NumFields(); i++ {
+		name := fields.Field(i).Type().String()
+		hasLock = hasLock || name == "sync.Mutex" || name == "sync.RWMutex"
+	}
+	byValue := types.NewMethodSet(object.Type())
+	for i := 0; hasLock && i < byValue.Len(); i++ {
+		method := byValue.At(i)
+		if name := method.Obj().Name(); wanted[name] != "" && len(method.Index()) == 1 {
+			return name
+		}
+	}
+	return ""
+}
+
 // typesOf returns a signature without names.
 func typesOf(f *types.Func, pkg *types.Package) string {
 	s := f.Type().(*types.Signature)
@@ -340,26 +364,9 @@ func (w *weaver) file(file *ast.File) {
 			if d.Body == nil {
 				w.refuse("a function without a body", d)
 			}
-			w.rejectCopiedLock(d)
 			w.function(d)
 		case *ast.GenDecl:
 			w.declaration(d)
-		}
-	}
-}
-
-// rejectCopiedLock reports what go vet does: a method whose receiver is a copy locks only that copy.
-func (w *weaver) rejectCopiedLock(f *ast.FuncDecl) {
-	if f.Recv == nil {
-		return
-	}
-	receiver := f.Recv.List[0].Type
-	fields, ok := w.info.TypeOf(receiver).Underlying().(*types.Struct)
-	for i := 0; ok && i < fields.NumFields(); i++ {
-		if name := fields.Field(i).Type().String(); name == "sync.Mutex" || name == "sync.RWMutex" {
-			at := w.files.Position(receiver.Pos())
-			panic(rejection{"rejected", strconv.Itoa(at.Line), strconv.Itoa(at.Column),
-				f.Name.Name + " gets a copy of the lock, which protects nothing: write *" + types.ExprString(receiver)})
 		}
 	}
 }
