@@ -23,6 +23,8 @@ public final class Tests implements TestSuite {
         suite.edge("the sum doesn't fit into 32 bits", "1".repeat(32), "1");
         suite.edge("the sum doesn't fit into 64 bits", "1".repeat(64), "1".repeat(64));
         suite.edge("one number is far longer", "1" + "0".repeat(80), "1");
+        suite.edge("both numbers fit into an int, but not the sum", "1".repeat(31), "1".repeat(31));
+        suite.edge("both numbers fit into a long, but not the sum", "1".repeat(63), "1".repeat(63));
         suite.random("short numbers", 60, r -> numbers(r, r.between(1, 5), r.between(1, 5)));
         suite.random("long numbers", 20, r -> numbers(r, r.between(20, 90), r.between(20, 90)));
         suite.scale("any digits", sizesUpTo(100_000), (r, n) -> numbers(r, n, n));

@@ -69,6 +69,13 @@ public final class Tests implements TestSuite {
                 4,
                 rows(ints(0, 1, LATENCY_MAX), ints(1, 2, LATENCY_MAX), ints(2, 3, LATENCY_MAX)),
                 allPairs(4));
+        int[][] slow = new int[REGIONS_MAX - 1][];
+        Arrays.setAll(slow, i -> ints(i, i + 1, i == 0 ? LATENCY_MAX - 1 : LATENCY_MAX));
+        suite.edge(
+                "slow links through all regions",
+                REGIONS_MAX,
+                slow,
+                rows(ints(0, REGIONS_MAX - 1), ints(1, REGIONS_MAX - 1), ints(REGIONS_MAX - 1, 0)));
         suite.random("few links", 40, r -> cloud(r, r.between(1, 6), 1));
         suite.random("many links", 20, r -> cloud(r, r.between(2, 5), 4));
         suite.random("rings with other links", 40, r -> ring(r, r.between(3, 7)));

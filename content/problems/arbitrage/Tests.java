@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -92,6 +93,11 @@ public final class Tests implements TestSuite {
                         doubles(0, 1, 0.1, 0),
                         doubles(0, 0, 1, 1.2),
                         doubles(0, 0, 0.9, 1)));
+        suite.edge(
+                "a gain that needs the largest and the smallest rate",
+                table(doubles(1, RATE_MIN, 0), doubles(0, 1, RATE_MAX), doubles(2, 0, 1)));
+        suite.edge("a chain of the largest rates without a way back", largestInARow(8));
+        suite.edge("every trade has the largest rate", largestEverywhere(12));
         suite.random("few trades", 40, r -> anyRates(r, r.between(2, 5), 0.6));
         suite.random("many trades", 30, r -> anyRates(r, r.between(2, 4), 0.2));
         suite.random("markets without a gain", 20, r -> input((Object) market(r, r.between(2, 6))));
@@ -197,6 +203,27 @@ public final class Tests implements TestSuite {
             }
         }
         return improved;
+    }
+
+    private static Input largestInARow(int n) {
+        double[][] rates = new double[n][n];
+        for (int i = 0; i < n; i++) {
+            rates[i][i] = 1;
+            if (i > 0) {
+                rates[i - 1][i] = RATE_MAX;
+            }
+        }
+        return table(rates);
+    }
+
+    /// Going around again and again soon gives more than a double holds.
+    private static Input largestEverywhere(int n) {
+        double[][] rates = new double[n][n];
+        for (int i = 0; i < n; i++) {
+            Arrays.fill(rates[i], RATE_MAX);
+            rates[i][i] = 1;
+        }
+        return table(rates);
     }
 
     static void valid(double[][] rates) {

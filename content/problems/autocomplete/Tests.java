@@ -70,6 +70,11 @@ public final class Tests implements TestSuite {
                 "weights that differ by more than a 32-bit number holds",
                 calls("ax 1000000000", "ax 1000000000", "ax 1000000000", "ay 1", "top a"));
         suite.edge("the greatest length", longest());
+        suite.edge(
+                "large weights that differ by 1", calls("ax 999999999", "ay 1000000000", "top a"));
+        suite.edge(
+                "two queries with the same Java hash code",
+                calls("gbevkfc 1", "top zmhifis", "zmhifis 2", "top gbevkfc"));
         suite.random("two letters", 60, r -> mixed(r, r.between(6, 25), 4, 5));
         suite.random("longer queries", 20, r -> mixed(r, r.between(60, 120), 5, 20));
         suite.scale("short prefixes", sizesUpTo(15_000), Tests::shortPrefixes);

@@ -37,6 +37,7 @@ public final class Tests implements TestSuite {
                 tree(1, 2, 3, 4, 5, 6, null, 7, 8, 9));
         suite.edge("a full tree and one more node", filledTree(16, i -> i));
         suite.edge("large values", tree(VALUE_MAX, -VALUE_MAX, VALUE_MAX));
+        suite.edge("only a deep node with two children isn't balanced", unbalancedDeepInside());
         suite.random("small trees", 60, r -> input(r.binaryTree(r.between(2, 7), 0, 9)));
         suite.random("balanced trees", 20, r -> input(balanced(r, r.between(2, 5), 0)));
         suite.random(
@@ -78,6 +79,20 @@ public final class Tests implements TestSuite {
             tree = new TreeValue(tree.levels().subList(0, tree.levels().size() - 1));
         }
         return tree;
+    }
+
+    /// Seven full levels, but on the fourth, one node has subtrees of the heights 3 and 1.
+    private static TreeValue unbalancedDeepInside() {
+        int leaf = 23; // the children of node i are 2i and 2i + 1
+        List<Integer> levels = new ArrayList<>();
+        for (int node = 1; node < 128; node++) {
+            if (node / 2 == leaf) {
+                levels.add(null);
+            } else if (node / 4 != leaf) {
+                levels.add(node);
+            }
+        }
+        return new TreeValue(levels);
     }
 
     static void valid(TreeValue root) {

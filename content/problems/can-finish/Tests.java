@@ -67,6 +67,7 @@ public final class Tests implements TestSuite {
                 "a search that began at job 0 must leave finished jobs behind",
                 5,
                 rows(ints(0, 1), ints(2, 1), ints(3, 2), ints(4, 0), ints(4, 3)));
+        suite.edge("two pairs that read alike without a comma", 12, rows(ints(1, 11), ints(11, 1)));
         suite.random("any dependencies", 60, r -> anyPairs(r, r.between(1, 7)));
         suite.random("possible batches", 20, r -> batch(r, r.between(2, 30), false));
         suite.random("batches with one more dependency", 20, r -> batch(r, r.between(2, 30), true));

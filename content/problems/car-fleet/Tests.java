@@ -40,6 +40,7 @@ public final class Tests implements TestSuite {
                 ints(2, 1),
                 ints(999_999, SPEED_MAX));
         suite.edge("the shortest road", 1, ints(0), ints(SPEED_MAX));
+        suite.edge("fifty cars arrive after exactly twenty minutes", together(1, 50));
         suite.random("few cars", 60, r -> cars(r, r.between(1, 6), r.between(6, 20), 6));
         suite.random("more cars", 30, r -> cars(r, r.between(10, 40), 200, 40));
         suite.scale("any cars", sizesUpTo(100_000), (r, n) -> cars(r, n, TARGET_MAX, SPEED_MAX));
@@ -54,6 +55,14 @@ public final class Tests implements TestSuite {
         int[] speed = new int[n];
         Arrays.fill(speed, r.between(1, 100));
         return input(TARGET_MAX, r.distinctInts(n, 0, TARGET_MAX - 1), speed);
+    }
+
+    /// Every time is a third of an hour. Computed with more than one rounding, some of them differ.
+    private static Input together(int nearest, int cars) {
+        int[] position = new int[cars];
+        Arrays.setAll(position, i -> TARGET_MAX - nearest - i);
+        int[] speed = Arrays.stream(position).map(start -> 3 * (TARGET_MAX - start)).toArray();
+        return input(TARGET_MAX, position, speed);
     }
 
     static void valid(int target, int[] position, int[] speed) {

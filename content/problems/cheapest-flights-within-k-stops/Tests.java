@@ -103,6 +103,9 @@ public final class Tests implements TestSuite {
                 0,
                 3,
                 2);
+        int[][] dearest = new int[CITIES_MAX - 1][];
+        Arrays.setAll(dearest, i -> ints(i, i + 1, PRICE_MAX));
+        suite.edge("the highest total", CITIES_MAX, dearest, 0, CITIES_MAX - 1, CITIES_MAX - 2);
         suite.random("few flights", 50, r -> network(r, r.between(2, 6), 8, 10));
         suite.random("more flights", 30, r -> network(r, r.between(4, 7), 18, 30));
         suite.random("long flights are expensive", 30, r -> row(r, r.between(4, 8)));

@@ -32,6 +32,7 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "only the most valuable coins", ints(Integer.MAX_VALUE, Integer.MAX_VALUE - 1), 5);
         suite.edge("as many coins as the amount", ints(1), 5_000);
+        suite.edge("a large amount without the largest coin", ints(997, 1_000), 150 * 997);
         suite.random("small coins", 60, r -> till(r, r.between(1, 4), 1, 9, 25));
         suite.random("no coin of 1", 20, r -> till(r, r.between(2, 4), 3, 14, 40));
         suite.random("more coins", 20, r -> till(r, r.between(5, 10), 2, 30, 50));

@@ -31,6 +31,7 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "the number of ways exceeds 64 bits", ints(1, 2, 3, 4, 5, 6, 7, 8, 9, 10), 4_000);
         suite.edge("one way with many bundles", ints(1), 2_000);
+        suite.edge("the largest bundle comes after a small one", ints(1, Integer.MAX_VALUE), 5);
         suite.random("small sizes", 60, r -> shop(r, r.between(1, 4), 1, 8, 20));
         suite.random("no bundle of 1", 20, r -> shop(r, r.between(2, 5), 2, 12, 40));
         suite.scale("ten sizes", doubling(SIZES_MAX * AMOUNT_MAX / 16, 5), Tests::large);

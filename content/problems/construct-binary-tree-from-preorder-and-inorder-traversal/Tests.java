@@ -33,6 +33,10 @@ public final class Tests implements TestSuite {
                 "the smallest and the largest value",
                 ints(VALUE_MAX, -VALUE_MAX),
                 ints(-VALUE_MAX, VALUE_MAX));
+        suite.edge(
+                "the smallest and the largest value are leaves",
+                ints(0, -VALUE_MAX, VALUE_MAX),
+                ints(-VALUE_MAX, 0, VALUE_MAX));
         suite.random("small trees", 60, r -> any(r, r.between(2, 8)));
         suite.random("larger trees", 30, r -> any(r, r.between(15, 50)));
         suite.scale(

@@ -30,6 +30,7 @@ public final class Tests implements TestSuite {
         suite.edge("the smallest and the largest value", tree(-VALUE_MAX, VALUE_MAX, -VALUE_MAX));
         suite.edge("decreasing values", leftChain(6, depth -> -depth));
         suite.edge("increasing values", rightChain(6, depth -> depth));
+        suite.edge("the largest value below itself", tree(VALUE_MAX, VALUE_MAX, 0, 0, VALUE_MAX));
         suite.random("small trees", 60, r -> input(r.binaryTree(r.between(1, 9), -3, 3)));
         suite.random("larger trees", 30, r -> input(r.binaryTree(r.between(15, 50), -50, 50)));
         suite.scale(

@@ -32,6 +32,9 @@ public final class Tests implements TestSuite {
         suite.edge("9 and 10", ints(10, 9, 100, 33));
         suite.edge("1,023 events, descending", descending(1_023));
         suite.edge("more wrong pairs than 31 bits count", descending(65_537));
+        suite.edge(
+                "the latest possible time, several times",
+                ints(TIME_MAX, TIME_MAX, 0, TIME_MAX, TIME_MAX, TIME_MAX));
         suite.random("few different times", 40, r -> input(r.ints(r.between(0, 9), -2, 2)));
         suite.random("many different times", 20, r -> input(r.ints(r.between(5, 60), -99, 99)));
         suite.random("different times", 20, r -> input(r.permutation(r.between(2, 30))));

@@ -30,6 +30,7 @@ public final class Tests implements TestSuite {
         suite.edge("every pair is a letter", "1111111");
         suite.edge("pairs up to 26 and beyond", "22262728");
         suite.edge("ones only", "1".repeat(25));
+        suite.edge("no way at the start, and countless ways after it", "30" + "1".repeat(100));
         suite.random("small digits", 60, r -> input(r.word(r.between(1, 10), "0123")));
         suite.random("ones and twos", 20, r -> input(r.word(r.between(5, 20), "12")));
         suite.random("all digits", 30, r -> input(r.word(r.between(3, 20), "0123456789")));

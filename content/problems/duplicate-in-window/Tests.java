@@ -37,6 +37,7 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "ids that a small cache of boxed numbers does not hold", ints(1000, 2000, 1000), 2);
         suite.edge("the largest and the smallest id", ints(ID_MAX, -ID_MAX, ID_MAX, -ID_MAX), 2);
+        suite.edge("different ids with the same hash in Python", ints(-1, -2), 1);
         suite.random("small windows", 60, r -> arrivals(r, r.between(1, 12), 8, 5));
         suite.random("larger windows", 20, r -> arrivals(r, r.between(20, 50), 200, 25));
         suite.scale(

@@ -38,6 +38,11 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "longer separators",
                 strings("#|#", "<sep>", ":;", "||", "%%", "/:", "->", "-#-", "\r\n", "&&", "~~~"));
+        suite.edge(
+                "strings that look escaped",
+                strings("%2C", "%2c", "%25", "%23", "%3B", "%7C", "%20", "%0A", "&#44;", "&amp;"));
+        suite.edge(
+                "a backslash before every ASCII character", (Object) escaped(characters(0, 127)));
         suite.random("separators and digits", 30, r -> tricky(r, r.between(0, 6), 4));
         suite.random("longer strings", 15, r -> tricky(r, r.between(1, 6), 30));
         suite.scale("many short strings", sizesUpTo(CHARACTERS_MAX), Tests::lines);
@@ -61,6 +66,10 @@ public final class Tests implements TestSuite {
     /// n characters in strings of 1 to 5.
     private static Input lines(Rand r, int n) {
         return input((Object) r.words(n / 3, 3, 3, "abc#,12"));
+    }
+
+    private static String[] escaped(String[] strings) {
+        return Arrays.stream(strings).map(each -> "\\" + each).toArray(String[]::new);
     }
 
     static void valid(List<String> strs) {

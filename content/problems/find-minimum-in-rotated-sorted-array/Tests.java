@@ -29,6 +29,8 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "differences don't fit into 32 bits",
                 ints(1_500_000_000, 2_000_000_000, -2_000_000_000, -1_500_000_000));
+        suite.edge("the minimum is zero and in the middle", ints(5, 6, 0, 1, 2));
+        suite.edge("only the largest numbers", ints(GREATEST, GREATEST - 1));
         suite.random("short", 50, r -> rotated(r, r.between(1, 8), 20));
         suite.random("longer", 25, r -> rotated(r, r.between(10, 60), 100));
         suite.random("large numbers", 10, r -> rotated(r, r.between(2, 30), GREATEST));

@@ -50,6 +50,9 @@ public final class Tests implements TestSuite {
                 1,
                 7);
         suite.edge("large numbers", rows(ints(COLORS - 1, COLORS - 1, 300)), 0, 0, 300);
+        suite.edge("the extreme colors outside the area", rows(ints(1, 2, COLORS - 1, 0)), 0, 0, 3);
+        suite.edge("the widest image", new int[2][SIDE_MAX], 0, 0, 1);
+        suite.edge("the tallest image", new int[SIDE_MAX][2], 0, 0, 1);
         suite.random("small images", 60, r -> any(r, r.between(1, 5), r.between(1, 5), 2));
         suite.random("larger images", 20, r -> any(r, r.between(6, 12), r.between(6, 12), 2));
         suite.random("more colors", 20, r -> any(r, r.between(2, 6), r.between(2, 6), 3));

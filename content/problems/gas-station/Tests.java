@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 /// There's at most one possible start, so generators try again until that's true.
@@ -37,6 +38,11 @@ public final class Tests implements TestSuite {
                 "the largest possible numbers",
                 ints(0, GALLONS_MAX, GALLONS_MAX),
                 ints(GALLONS_MAX, 0, GALLONS_MAX));
+        int[] most = new int[2_000];
+        Arrays.fill(most, GALLONS_MAX);
+        int[] less = most.clone();
+        less[less.length - 1]--;
+        suite.edge("one gallon of twenty million is missing", less, most);
         suite.random("small circles", 50, r -> circle(r, r.between(1, 6), 5));
         suite.random("larger circles", 20, r -> circle(r, r.between(7, 20), 20));
         suite.random("exactly enough gas", 20, r -> exactlyEnough(r, r.between(2, 10)));

@@ -35,6 +35,9 @@ public final class Tests implements TestSuite {
                 7,
                 rows(ints(0, 1), ints(1, 2), ints(2, 3), ints(3, 0), ints(4, 5), ints(5, 6)));
         suite.edge("every possible edge", 4, Shapes.complete(4));
+        int[][] split = new int[299][];
+        Arrays.setAll(split, i -> i == 296 ? ints(299, 297) : ints(i, i + 1));
+        suite.edge("a chain and a separate cycle of nodes with large numbers", 300, split);
         suite.random("small trees", 30, r -> tree(r, r.between(2, 8)));
         suite.random("one edge moved", 40, r -> graph(r, r.between(3, 7), 0));
         suite.random("one extra edge", 15, r -> graph(r, r.between(4, 8), 1));

@@ -33,6 +33,8 @@ public final class Tests implements TestSuite {
         suite.edge("a chessboard", grid("#.#.", ".#.#", "#.#.", ".#.#"));
         suite.edge("more columns than rows", grid("#.##.##.#", "#.#...#.#"));
         suite.edge("more rows than columns", grid("##", "..", "#.", "##", "..", ".#", ".#"));
+        suite.edge("the widest grid", (Object) any(Rand.seeded(1), 2, SIDE_MAX, 0.5));
+        suite.edge("the tallest grid", (Object) any(Rand.seeded(2), SIDE_MAX, 2, 0.5));
         suite.random(
                 "small grids",
                 60,

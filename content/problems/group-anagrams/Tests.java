@@ -58,7 +58,9 @@ public final class Tests implements TestSuite {
                 "k".repeat(LENGTH_MAX),
                 "k".repeat(LENGTH_MAX - 1),
                 "k".repeat(LENGTH_MAX));
-        words(suite, "one Java hash code for letters in order", "bd", "ce", "db", "ec");
+        words(suite, "two pairs of two letters", "bd", "ce", "db", "ec");
+        words(suite, "one Java hash code for letters in order", "afjkllnuvwzz", "fffimnorrxyz");
+        words(suite, "one of two letters, in every length", runs());
         suite.random("two letters", 60, r -> input((Object) r.words(r.between(1, 12), 0, 4, "ab")));
         suite.random(
                 "three letters", 20, r -> input((Object) r.words(r.between(20, 50), 1, 4, "abc")));
@@ -85,6 +87,13 @@ public final class Tests implements TestSuite {
         String[] letters = word.split("");
         r.shuffle(letters);
         return String.join("", letters);
+    }
+
+    /// Counts that are packed into one number, in any base up to 100, run into each other here.
+    private static String[] runs() {
+        String[] words = new String[2 * LENGTH_MAX];
+        Arrays.setAll(words, i -> (i % 2 == 0 ? "a" : "b").repeat(i / 2 + 1));
+        return words;
     }
 
     static void valid(String[] words) {

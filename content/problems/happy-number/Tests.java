@@ -20,6 +20,7 @@ public final class Tests implements TestSuite {
         suite.edge("zeros between other digits", 100_003);
         suite.edge("the largest sum", 1_999_999_999);
         suite.edge("the largest number", Integer.MAX_VALUE);
+        suite.edge("a happy number passes through 7", 1_112);
         suite.random("small numbers", 40, r -> input(r.between(1, 100)));
         suite.random("any number", 40, r -> input(r.between(1, Integer.MAX_VALUE)));
         suite.scale("numbers with n digits", doubling(1, 4), Tests::withDigits);

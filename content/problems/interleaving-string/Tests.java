@@ -26,11 +26,19 @@ public final class Tests implements TestSuite {
         suite.edge("you have to switch several times", "abab", "abba", "abababba");
         suite.edge("equal letters", "aaa", "aa", "aaaaa");
         suite.edge("equal letters, but one differs", "aaa", "aa", "aaaba");
+        suite.edge(
+                "positions that read alike without a separator",
+                "a".repeat(11),
+                "a".repeat(10) + "b",
+                "a".repeat(11) + "b" + "a".repeat(10));
         suite.random("interleaved", 50, r -> interleaved(r, "ab"));
         suite.random("interleaved, three letters", 30, r -> interleaved(r, "abc"));
         suite.random("any letters", 30, Tests::any);
         suite.scale("the last letter differs", doubling(62, 5), (r, n) -> equal(n, true));
-        suite.scale("the first letter differs", doubling(62, 5), (r, n) -> equal(n, false));
+        suite.scale(
+                "the first letter differs",
+                ints(62, 124, 248, 496, LENGTH_MAX),
+                (r, n) -> equal(n, false));
     }
 
     /// In one of three, two neighbors are swapped, which makes most of them impossible.

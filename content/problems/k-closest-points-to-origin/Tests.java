@@ -32,6 +32,12 @@ public final class Tests implements TestSuite {
                         ints(COORDINATE_MAX, -COORDINATE_MAX),
                         ints(-COORDINATE_MAX, COORDINATE_MAX - 1)),
                 1);
+        suite.edge(
+                "only the farthest possible point", rows(ints(COORDINATE_MAX, COORDINATE_MAX)), 1);
+        suite.edge(
+                "far away and almost equally far",
+                rows(ints(COORDINATE_MAX, 1), ints(COORDINATE_MAX, 0), ints(-COORDINATE_MAX, 1)),
+                1);
         suite.random("close together", 60, r -> points(r, r.between(1, 12), 4, 2));
         suite.random("far apart", 30, r -> points(r, r.between(5, 40), COORDINATE_MAX, 3));
         suite.scale(
