@@ -31,9 +31,91 @@ programs:
     threads:
       T: 'print("" + deadline.call(slow, 5)); print("" + deadline.call(() -> { pause(3); return "fast"; }, 5))'
     prints: (stopped Optional.empty|Optional.empty stopped) Optional\[fast\]
-  - about: Twelve tasks go on after their deadlines. The next one still has a thread.
+  - about: Five calls overlap, each with its own deadline. Those of T2 and T4 are late. T6 looks after 50 ms.
     except: [python, go]
-    create: 'var deadline = new Deadline(); Callable<String> stubborn = () -> { pause(50); Thread.interrupted(); pause(50); return "slow"; }'
+    large: true
+    create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
     threads:
-      T: deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); deadline.call(stubborn, 1); print("" + deadline.call(() -> "fast", 5))
+      T1: print("" + deadline.call(slow, 200))
+      T2: pause(5); print("" + deadline.call(slow, 15))
+      T3: pause(10); print("" + deadline.call(needs.apply(70), 300))
+      T4: pause(15); print("" + deadline.call(slow, 45))
+      T5: pause(25); print("" + other.call(needs.apply(10), 150))
+      T6: pause(50); print("later")
+    prints: (stopped Optional.empty|Optional.empty stopped) Optional\[10\] later (stopped Optional.empty|Optional.empty stopped) Optional\[70\] Optional\[100\]
+  - about: T1's first task ends long before its deadline, and its second one runs past that time. Then two tasks are late. T2 looks after 30 ms.
+    except: [python, go]
+    large: true
+    create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
+    threads:
+      T1: print("" + deadline.call(needs.apply(10), 50)); print("" + deadline.call(slow, 200)); print("" + deadline.call(slow, 20)); print("" + deadline.call(slow, 20)); print("" + deadline.call(needs.apply(10), 50))
+      T2: pause(30); print("later")
+    prints: Optional\[10\] later Optional\[100\] (stopped Optional.empty|Optional.empty stopped) (stopped Optional.empty|Optional.empty stopped) Optional\[10\]
+  - about: The deadline is 1,550 ms. T1's task needs 10 ms less, and T2's needs 20 ms more. T3 looks after 1,560 ms.
+    except: [python, go]
+    large: true
+    create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
+    threads:
+      T1: print("" + deadline.call(needs.apply(1540), 1550))
+      T2: print("" + deadline.call(needs.apply(1570), 1550))
+      T3: pause(1560); print("later")
+    prints: Optional\[1540\] (stopped Optional.empty|Optional.empty stopped) later
+  - about: The deadline is 0 ms, and the task needs 100 ms. T2 looks after 5 ms.
+    except: [python, go]
+    large: true
+    create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
+    threads:
+      T1: print("" + deadline.call(slow, 0))
+      T2: pause(5); print("later")
+    prints: (Optional.empty|(stopped Optional.empty|Optional.empty stopped)) later
+  - about: A task needs 70 seconds and has 80. The next one needs 100 ms and has 50 days.
+    except: [python, go]
+    large: true
+    create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
+    threads:
+      T: print("" + deadline.call(needs.apply(70000), 80000)); print("" + deadline.call(slow, 4294967300L))
+    prints: Optional\[70000\] Optional\[100\]
+  - about: A late task can't be canceled. It ends while the same thread waits for its next task.
+    except: [python, go]
+    large: true
+    create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
+    threads:
+      T: print("" + deadline.call(stubborn, 5)); print("" + deadline.call(needs.apply(2100), 3000)); print("" + deadline.call(() -> "new", 5))
+    prints: Optional.empty Optional\[2100\] Optional\[new\]
+  - about: 300 tasks go on after their deadlines. The next one doesn't wait for them.
+    except: [python, go]
+    large: true
+    create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
+    threads:
+      T: repeat(300, i -> deadline.call(stubborn, 1)); print("" + deadline.call(() -> "fast", 5))
     prints: Optional\[fast\]
+  - about: A task calls the method again, and so on, until 70 calls wait at once.
+    except: [python, go]
+    large: true
+    create: 'var deadline = new Deadline(); var tasks = new ArrayList<Callable<String>>(); tasks.add(() -> { pause(2); return "A"; }); repeat(70, i -> tasks.add(() -> deadline.call(tasks.get(i), 5000).orElse("late")))'
+    threads:
+      T: print(tasks.getLast().call())
+    prints: A
+  - about: Tasks end at once, maybe before the caller waits. One result is an empty string.
+    except: [python, go]
+    create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
+    threads:
+      T: print("" + deadline.call(() -> "", 5)); print("" + deadline.call(() -> "A", 5))
+    prints: Optional\[\] Optional\[A\]
+  - about: Two threads call a task each. It ends at once, or it's late.
+    except: [python, go]
+    create: 'var deadline = new Deadline(); Callable<String> slow = () -> { Thread.sleep(10); return "slow"; }'
+    pick: 2
+    threads:
+      A: deadline.call(() -> "A", 5)
+      B: deadline.call(() -> "B", 5)
+      Late: deadline.call(slow, 5)
+  - about: T1's task fails. That doesn't affect T2's task, or T1's next one. T3 looks after 40 ms.
+    except: [python, go]
+    large: true
+    create: 'var deadline = new Deadline(); Runnable failing = () -> { try { deadline.call(() -> { pause(2); throw new IllegalStateException(); }, 10); } catch (Exception e) {} }'
+    threads:
+      T1: failing.run(); print("" + deadline.call(() -> "A", 5))
+      T2: 'print("" + deadline.call(() -> { Thread.sleep(25); return "B"; }, 50))'
+      T3: pause(40); print("later")
+    prints: Optional\[A\] Optional\[B\] later

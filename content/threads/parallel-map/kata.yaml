@@ -11,10 +11,82 @@ programs:
     threads:
       T1: 'map.apply(List.of(1, 0), n -> { pause(n); return n * 10; })'
       T2: map.apply(List.of(3), n -> n * 10)
-  - about: Ten items are worked on at the same time. They wait for each other, and for T2.
+  - about: The work on three items ends at the same time.
     except: [go]
-    create: var map = new ParallelMap(); var all = new Phaser(11)
+    create: var map = new ParallelMap()
     threads:
-      T1: 'print("" + map.apply(List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j"), s -> { all.arriveAndAwaitAdvance(); return s; }))'
-      T2: all.arriveAndAwaitAdvance()
-    prints: \[a, b, c, d, e, f, g, h, i, j\]
+      T: 'print("" + map.apply(List.of(3, 1, 2), n -> { pause(1); return n * 10; }))'
+    prints: \[30, 10, 20\]
+  - about: One thread maps an empty list, equal items, and the same items with other work.
+    except: [go]
+    large: true
+    create: var map = new ParallelMap()
+    threads:
+      T: 'print("" + map.apply(List.of(), n -> { return n; })); print("" + map.apply(List.of(7, 0, 7, -1, 7), n -> { return n * 10; })); print("" + map.apply(List.of(7, 0, 7, -1, 7), n -> { return n * n; })); print("" + map.apply(List.of(0), n -> { return n * 10; })); print("" + map.apply(List.of(), n -> { return n; }))'
+    prints: \[\] \[70, 0, 70, -10, 70\] \[49, 0, 49, 1, 49\] \[0\] \[\]
+  - about: Thirteen results arrive out of order.
+    except: [go]
+    large: true
+    create: var map = new ParallelMap()
+    threads:
+      T: 'print("" + map.apply(List.of(9, 30, 2, 12, 5, 11, 1, 8, 4, 10, 7, 3, 6), n -> { pause(n); return n * 10; }))'
+    prints: \[90, 300, 20, 120, 50, 110, 10, 80, 40, 100, 70, 30, 60\]
+  - about: Three calls overlap. Each one returns when its own work is done.
+    except: [go]
+    large: true
+    create: var map = new ParallelMap()
+    threads:
+      T1: 'print("" + map.apply(List.of(10, 400), n -> { pause(n); return n * 10; }))'
+      T2: 'pause(5); print("" + map.apply(List.of(100, 10, 20), n -> { pause(n); return n * 10; }))'
+      T3: 'pause(15); print("" + map.apply(List.of(700), n -> { pause(n); return n * 10; }))'
+    prints: \[1000, 100, 200\] \[100, 4000\] \[7000\]
+  - about: One item takes more than ten minutes.
+    except: [go]
+    large: true
+    create: var map = new ParallelMap()
+    threads:
+      T: 'print("" + map.apply(List.of(1, 610000, 2), n -> { pause(n); return n * 10; }))'
+    prints: \[10, 6100000, 20\]
+  - about: The same item occurs three times, and the three wait for each other. The work runs once for each.
+    except: [go]
+    large: true
+    create: var map = new ParallelMap(); var all = new Phaser(3)
+    threads:
+      T: 'print("" + map.apply(List.of("a", "a", "a"), s -> { print("work"); all.arriveAndAwaitAdvance(); return s; }))'
+    prints: work work work \[a, a, a\]
+  - about: 1,100 items are worked on at the same time. They wait for each other.
+    except: [python, go]
+    large: true
+    create: var map = new ParallelMap(); var all = new Phaser(1100); var items = java.util.stream.IntStream.range(0, 1100).boxed().toList()
+    threads:
+      T: 'print("" + items.equals(map.apply(items, n -> { all.arriveAndAwaitAdvance(); return n; })))'
+    prints: true
+  - about: One thread maps the same list twice. The list and the first result stay as they were.
+    except: [python, go]
+    large: true
+    create: var map = new ParallelMap(); var items = new ArrayList<>(List.of(3, 1, 2)); var results = new ArrayList<List<Integer>>()
+    threads:
+      T: results.add(map.apply(items, n -> n * 10)); results.add(map.apply(items, n -> n + 1)); print(items + " " + results)
+    prints: \[3, 1, 2\] \[\[30, 10, 20\], \[4, 2, 3\]\]
+  - about: The work calls the method again, and its results are lists.
+    except: [python, go]
+    large: true
+    create: var map = new ParallelMap()
+    threads:
+      T: 'print("" + map.apply(List.of(1, 2), n -> { try { return map.apply(List.of(n, 5), m -> m * 10); } catch (Exception e) { throw new IllegalStateException(e); } }))'
+    prints: \[\[10, 50\], \[20, 50\]\]
+  - about: One thread maps 140 lists, one after another.
+    except: [go]
+    large: true
+    create: var map = new ParallelMap()
+    threads:
+      T: repeat(140, i -> map.apply(List.of(1, 2), n -> n)); print("" + map.apply(List.of(1, 2), n -> n * 10))
+    prints: \[10, 20\]
+  - about: T1 is interrupted while it waits. It may throw, but it must not return an incomplete list.
+    except: [python, go]
+    large: true
+    create: 'var map = new ParallelMap(); Callable<String> whole = () -> { try { return "" + map.apply(List.of(10, 20), n -> { pause(n); return n; }); } catch (Exception e) { return "thrown"; } }'
+    threads:
+      T1: print(whole.call())
+      T2: pause(5); interrupt("T1")
+    prints: thrown|\[10, 20\]

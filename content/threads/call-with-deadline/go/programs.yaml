@@ -16,3 +16,138 @@ programs:
     threads:
       T1: 'deadline.Call(func(context.Context) string { pause(2); return "A" }, 5 * time.Millisecond)'
       T2: 'deadline.Call(func(context.Context) string { pause(2); return "B" }, 5 * time.Millisecond)'
+  - about: Five calls overlap, each with its own deadline. Those of T2 and T4 are late. T6 looks after 50 ms.
+    large: true
+    create: |
+      deadline := NewDeadline()
+      call := func(needs, has time.Duration) {
+          value, ok := deadline.Call(func(ctx context.Context) string {
+              select {
+              case <-time.After(needs * time.Millisecond):
+              case <-ctx.Done():
+                  print("stopped")
+              }
+              return fmt.Sprint(int(needs))
+          }, has * time.Millisecond)
+          if !ok { value = "late" }
+          print(value)
+      }
+    threads:
+      T1: call(100, 200)
+      T2: pause(5); call(100, 15)
+      T3: pause(10); call(70, 300)
+      T4: pause(15); call(100, 45)
+      T5: pause(25); call(10, 150)
+      T6: pause(50); print("later")
+    prints: (stopped late|late stopped) 10 later (stopped late|late stopped) 70 100
+  - about: T1's first task ends long before its deadline, and its second one runs past that time. Then two tasks are late. T2 looks after 30 ms.
+    large: true
+    create: |
+      deadline := NewDeadline()
+      call := func(needs, has time.Duration) {
+          value, ok := deadline.Call(func(ctx context.Context) string {
+              select {
+              case <-time.After(needs * time.Millisecond):
+              case <-ctx.Done():
+                  print("stopped")
+              }
+              return fmt.Sprint(int(needs))
+          }, has * time.Millisecond)
+          if !ok { value = "late" }
+          print(value)
+      }
+    threads:
+      T1: call(10, 50); call(100, 200); call(100, 20); call(100, 20); call(10, 50)
+      T2: pause(30); print("later")
+    prints: 10 later 100 (stopped late|late stopped) (stopped late|late stopped) 10
+  - about: The deadline is 1,550 ms. T1's task needs 10 ms less, and T2's needs 20 ms more. T3 looks after 1,560 ms.
+    large: true
+    create: |
+      deadline := NewDeadline()
+      call := func(needs, has time.Duration) {
+          value, ok := deadline.Call(func(ctx context.Context) string {
+              select {
+              case <-time.After(needs * time.Millisecond):
+              case <-ctx.Done():
+                  print("stopped")
+              }
+              return fmt.Sprint(int(needs))
+          }, has * time.Millisecond)
+          if !ok { value = "late" }
+          print(value)
+      }
+    threads:
+      T1: call(1540, 1550)
+      T2: call(1570, 1550)
+      T3: pause(1560); print("later")
+    prints: 1540 (stopped late|late stopped) later
+  - about: The deadline is 0 ms, and the task needs 100 ms. T2 looks after 5 ms.
+    large: true
+    create: |
+      deadline := NewDeadline()
+      call := func(needs, has time.Duration) {
+          value, ok := deadline.Call(func(ctx context.Context) string {
+              select {
+              case <-time.After(needs * time.Millisecond):
+              case <-ctx.Done():
+                  print("stopped")
+              }
+              return fmt.Sprint(int(needs))
+          }, has * time.Millisecond)
+          if !ok { value = "late" }
+          print(value)
+      }
+    threads:
+      T1: call(100, 0)
+      T2: pause(5); print("later")
+    prints: (late|(stopped late|late stopped)) later
+  - about: A task needs 70 seconds and has 80. The next one needs 100 ms and has 50 days.
+    large: true
+    create: |
+      deadline := NewDeadline()
+      call := func(needs, has time.Duration) {
+          value, ok := deadline.Call(func(ctx context.Context) string {
+              select {
+              case <-time.After(needs * time.Millisecond):
+              case <-ctx.Done():
+                  print("stopped")
+              }
+              return fmt.Sprint(int(needs))
+          }, has * time.Millisecond)
+          if !ok { value = "late" }
+          print(value)
+      }
+    threads:
+      T: call(70000, 80000); call(100, 4294967300)
+    prints: 70000 100
+  - about: A late task can't be canceled. It ends while the same thread waits for its next task.
+    large: true
+    create: 'deadline := NewDeadline(); call := func(needs int, has time.Duration) string { value, ok := deadline.Call(func(context.Context) string { pause(needs); return fmt.Sprint(needs) }, has * time.Millisecond); if !ok { return "late" }; return value }'
+    threads:
+      T: print(call(20, 5)); print(call(30, 50)); print(call(2, 5))
+    prints: late 30 2
+  - about: 1,100 tasks go on after their deadlines. The next one doesn't wait for them.
+    large: true
+    create: 'deadline := NewDeadline(); call := func(needs int, has time.Duration) string { value, ok := deadline.Call(func(context.Context) string { pause(needs); return fmt.Sprint(needs) }, has * time.Millisecond); if !ok { return "late" }; return value }'
+    threads:
+      T: 'repeat(1100, func(int) { call(2000, 1) }); print(call(2, 5))'
+    prints: 2
+  - about: A task calls the method again, and so on, until 70 calls wait at once.
+    large: true
+    create: 'deadline := NewDeadline(); var nested func(int) string; nested = func(depth int) string { if depth == 0 { pause(2); return "A" }; value, _ := deadline.Call(func(context.Context) string { return nested(depth - 1) }, 5 * time.Second); return value }'
+    threads:
+      T: print(nested(70))
+    prints: A
+  - about: Tasks end at once, maybe before the caller waits. One result is an empty string.
+    create: 'deadline := NewDeadline(); call := func(result string) { value, ok := deadline.Call(func(context.Context) string { return result }, 5 * time.Millisecond); print(fmt.Sprintf("%q %v", value, ok)) }'
+    threads:
+      T: call(""); pause(1); call("A")
+    prints: '"" true "A" true'
+  - about: Two goroutines call a task each. It ends at once, or it's late.
+    create: 'deadline := NewDeadline(); call := func(result string, needs int) string { if value, ok := deadline.Call(func(context.Context) string { if needs > 0 { pause(needs) }; return result }, 5 * time.Millisecond); ok { return value }; return "late" }'
+    pick: 2
+    threads:
+      A: call("A", 0)
+      B: call("B", 0)
+      Late: call("C", 10)
+    afterwards: call("D", 0)

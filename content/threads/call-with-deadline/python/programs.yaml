@@ -19,3 +19,171 @@ programs:
     threads:
       T1: 'deadline.call(lambda: (pause(2), "A")[-1], 5)'
       T2: 'deadline.call(lambda: (pause(2), "B")[-1], 5)'
+  - about: Five calls overlap, each with its own deadline. Those of T2 and T4 are late. T6 looks after 50 ms.
+    large: true
+    create: |
+      deadline = Deadline()
+      other = Deadline()
+      def needs(millis):
+          def task():
+              try:
+                  pause(millis)
+              except CancelledError:
+                  print("stopped")
+              return millis
+          return task
+      slow = needs(100)
+    threads:
+      T1: print(deadline.call(slow, 200))
+      T2: pause(5); print(deadline.call(slow, 15))
+      T3: pause(10); print(deadline.call(needs(70), 300))
+      T4: pause(15); print(deadline.call(slow, 45))
+      T5: pause(25); print(other.call(needs(10), 150))
+      T6: pause(50); print("later")
+    prints: (stopped None|None stopped) 10 later (stopped None|None stopped) 70 100
+  - about: T1's first task ends long before its deadline, and its second one runs past that time. Then two tasks are late. T2 looks after 30 ms.
+    large: true
+    create: |
+      deadline = Deadline()
+      other = Deadline()
+      def needs(millis):
+          def task():
+              try:
+                  pause(millis)
+              except CancelledError:
+                  print("stopped")
+              return millis
+          return task
+      slow = needs(100)
+    threads:
+      T1: print(deadline.call(needs(10), 50)); print(deadline.call(slow, 200)); print(deadline.call(slow, 20)); print(deadline.call(slow, 20)); print(deadline.call(needs(10), 50))
+      T2: pause(30); print("later")
+    prints: 10 later 100 (stopped None|None stopped) (stopped None|None stopped) 10
+  - about: The deadline is 1,550 ms. T1's task needs 10 ms less, and T2's needs 20 ms more. T3 looks after 1,560 ms.
+    large: true
+    create: |
+      deadline = Deadline()
+      other = Deadline()
+      def needs(millis):
+          def task():
+              try:
+                  pause(millis)
+              except CancelledError:
+                  print("stopped")
+              return millis
+          return task
+      slow = needs(100)
+    threads:
+      T1: print(deadline.call(needs(1540), 1550))
+      T2: print(deadline.call(needs(1570), 1550))
+      T3: pause(1560); print("later")
+    prints: 1540 (stopped None|None stopped) later
+  - about: The deadline is 0 ms, and the task needs 100 ms. T2 looks after 5 ms.
+    large: true
+    create: |
+      deadline = Deadline()
+      other = Deadline()
+      def needs(millis):
+          def task():
+              try:
+                  pause(millis)
+              except CancelledError:
+                  print("stopped")
+              return millis
+          return task
+      slow = needs(100)
+    threads:
+      T1: print(deadline.call(slow, 0))
+      T2: pause(5); print("later")
+    prints: (None|(stopped None|None stopped)) later
+  - about: A task needs 70 seconds and has 80. The next one needs 100 ms and has 50 days.
+    large: true
+    create: |
+      deadline = Deadline()
+      other = Deadline()
+      def needs(millis):
+          def task():
+              try:
+                  pause(millis)
+              except CancelledError:
+                  print("stopped")
+              return millis
+          return task
+      slow = needs(100)
+    threads:
+      T: print(deadline.call(needs(70000), 80000)); print(deadline.call(slow, 4294967300))
+    prints: 70000 100
+  - about: A late task can't be canceled. It ends while the same thread waits for its next task.
+    large: true
+    create: |
+      deadline = Deadline()
+      def stubborn():
+          for _ in range(2):
+              try:
+                  pause(1000)
+              except CancelledError:
+                  pass
+          return "old"
+    threads:
+      T: 'print(deadline.call(stubborn, 5)); print(deadline.call(lambda: (pause(2100), "second")[-1], 3000)); print(deadline.call(lambda: "new", 5))'
+    prints: None second new
+  - about: The task catches its cancellation, and goes on for 10 ms. The caller has to go on after 5 ms.
+    create: |
+      deadline = Deadline()
+      def stubborn():
+          try:
+              pause(10)
+          except CancelledError:
+              pause(10)
+          print("ended")
+          return "slow"
+    threads:
+      T: print(deadline.call(stubborn, 5))
+    prints: None ended
+  - about: 300 tasks go on after their deadlines. The next one doesn't wait for them.
+    large: true
+    create: |
+      deadline = Deadline()
+      def stubborn():
+          for _ in range(2):
+              try:
+                  pause(1000)
+              except CancelledError:
+                  pass
+          return "old"
+    threads:
+      T: 'repeat(300, lambda i: deadline.call(stubborn, 1)); print(deadline.call(lambda: "fast", 5))'
+    prints: fast
+  - about: A task calls the method again, and so on, until 70 calls wait at once.
+    large: true
+    create: |
+      deadline = Deadline()
+      def nested(depth):
+          if depth == 0:
+              pause(2)
+              return "A"
+          def task():
+              return nested(depth - 1)
+          return deadline.call(task, 5000)
+    threads:
+      T: print(nested(70))
+    prints: A
+  - about: Tasks end at once. Their results are 0, False, an empty list and an empty string.
+    create: deadline = Deadline()
+    threads:
+      T: 'print(deadline.call(lambda: 0, 5)); print(deadline.call(lambda: False, 5)); print(deadline.call(lambda: [], 5)); pause(1); print(deadline.call(lambda: "", 5) == "")'
+    prints: 0 False \[\] True
+  - about: T1's task fails. That doesn't affect T2's task, or T1's next one. T3 looks after 40 ms.
+    large: true
+    create: |
+      deadline = Deadline()
+      def failing():
+          try:
+              deadline.call(lambda: (pause(2), fail()), 10)
+          except Exception:
+              pass
+    threads:
+      T1: 'failing(); print(deadline.call(lambda: "A", 5))'
+      T2: 'print(deadline.call(lambda: (pause(25), "B")[-1], 50))'
+      T3: pause(40); print("later")
+    prints: A B later

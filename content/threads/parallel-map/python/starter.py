@@ -3,6 +3,7 @@ class ParallelMap:
     def apply(self, items: list, work) -> list:
         """Returns work(item) for each item.
 
-        Several threads may call this method at once. Neither items nor results are ever None.
+        Several threads may call this method at once. Neither items nor results are ever None, and
+        work never raises an exception.
         """
         return []

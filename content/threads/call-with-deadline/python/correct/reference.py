@@ -3,7 +3,9 @@ import asyncio
 
 class Deadline:
     async def call(self, task, millis: int):
-        try:
-            return await asyncio.wait_for(task(), millis / 1000)
-        except asyncio.TimeoutError:
-            return None
+        running = asyncio.create_task(task())
+        await asyncio.wait([running], timeout=millis / 1000)
+        if running.done():
+            return running.result()
+        running.cancel()
+        return None

@@ -1,14 +1,13 @@
-# A timer cancels the task.
+# The task or a timer ends the wait, whichever comes first.
 import asyncio
 
 
 class Deadline:
     async def call(self, task, millis: int):
+        over = asyncio.Event()
         running = asyncio.ensure_future(task())
-        timer = asyncio.get_running_loop().call_later(millis / 1000, running.cancel)
-        try:
-            return await running
-        except asyncio.CancelledError:
-            return None
-        finally:
-            timer.cancel()
+        running.add_done_callback(lambda _: over.set())
+        timer = asyncio.get_running_loop().call_later(millis / 1000, over.set)
+        await over.wait()
+        timer.cancel()
+        return None if running.cancel() else running.result()

@@ -1,0 +1,22 @@
+// A waiter that's interrupted removes the key, so a second load starts while the first one runs.
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+
+final class SingleFlight<K, V> {
+    private final ConcurrentMap<K, FutureTask<V>> loads = new ConcurrentHashMap<>();
+
+    V get(K key, Supplier<V> load) throws InterruptedException {
+        FutureTask<V> task = loads.computeIfAbsent(key, _ -> new FutureTask<>(load::get));
+        task.run();
+        try {
+            return task.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
+        } finally {
+            loads.remove(key, task);
+        }
+    }
+}
