@@ -29,6 +29,8 @@ public final class Tests implements TestSuite {
         suite.edge("the shared prefix ends inside a folder name", keys("a/bc/d", "a/be/d"));
         suite.edge("case differs", keys("Logs", "logs"));
         suite.edge("the longest keys", keys("k".repeat(200), "k".repeat(200)));
+        suite.edge("only the middle key starts with a capital", keys("aa", "Ab", "ac"));
+        suite.edge("a dot is an ordinary character", keys("a.c", "abc"));
         suite.random("short keys", 50, r -> similar(r, r.between(1, 6), r.between(0, 4), 3));
         suite.random("longer keys", 20, r -> similar(r, r.between(2, 20), r.between(5, 30), 10));
         suite.random("any keys", 20, r -> keys(r.words(r.between(1, 3), 0, 4, "ab")));

@@ -25,6 +25,8 @@ public final class Tests implements TestSuite {
         suite.edge("only the first events are equal", "zab", "zcd");
         suite.edge("one log is part of the other, with gaps", "ace", "abcde");
         suite.edge("z, the last letter, on both sides", "zaz", "azz");
+        suite.edge("positions with two digits in both logs", "fccadaddadfeea", "eeabceeffbbcfb");
+        suite.edge("the second log has the greatest length", "ab", "a" + "c".repeat(748) + "b");
         suite.random("two kinds", 40, r -> logs(r, r.between(0, 8), r.between(0, 8), "ab"));
         suite.random("three kinds", 30, r -> logs(r, r.between(3, 10), r.between(3, 10), "abc"));
         suite.random("many kinds", 20, r -> logs(r, r.between(5, 12), r.between(5, 12), "abcdefg"));

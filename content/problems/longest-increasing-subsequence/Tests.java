@@ -27,6 +27,9 @@ public final class Tests implements TestSuite {
         suite.edge("an end is replaced and then matched again", ints(2, 5, 3, 5, 3, 4));
         suite.edge("negative numbers", ints(-1, -5, -4, -3, -9));
         suite.edge("the largest distance between two numbers", ints(-NUMBER_MAX, NUMBER_MAX, 0));
+        suite.edge(
+                "from the smallest number to the largest",
+                ints(-NUMBER_MAX, 0, NUMBER_MAX - 1, NUMBER_MAX));
         suite.random("few values", 50, r -> input(r.ints(r.between(1, 9), -2, 3)));
         suite.random("many values", 30, r -> input(r.ints(r.between(5, 14), -50, 50)));
         suite.random("almost ascending", 20, r -> ascending(r, r.between(6, 14), 4));

@@ -40,6 +40,8 @@ public final class Tests implements TestSuite {
         suite.edge("different words with the same Java hash code", "Aa1BB2");
         suite.edge("longer words with the same Java hash code", "xAaBB1xBBAa2");
         suite.edge("halves that checksums modulo 2^64 can't tell apart", thueMorse(2_048));
+        suite.edge("a dollar sign between equal letters", "a$a");
+        suite.edge("a hash sign between equal letters", "a#a");
         suite.random("two letters", 60, r -> input(r.word(r.between(1, 20), "ab")));
         suite.random("three letters", 40, r -> input(r.word(r.between(5, 30), "abc")));
         suite.random("many letters", 20, r -> input(r.word(r.between(5, 60), "abcdefgXYZ ~")));

@@ -27,6 +27,7 @@ public final class Tests implements TestSuite {
         suite.edge("ones and a single -1", ints(1, 1, -1, 1, 1));
         suite.edge("the smallest product becomes the largest twice", ints(-1, 2, -3, 4, -5, 6, -7));
         suite.edge("large products", ints(10, 10, 10, -10, 10, 10, 10, -10, 10));
+        suite.edge("a large odd product", ints(9, 9, 9, 9, 9, 9, 9, 9, 9, 5));
         suite.random("small numbers", 60, r -> input(r.ints(r.between(1, 10), -3, 3)));
         suite.random("no zeros", 30, Tests::withoutZeros);
         suite.random("all numbers", 30, r -> input(r.ints(r.between(2, 9), -10, 10)));

@@ -46,6 +46,12 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "the earliest and the latest time",
                 given(ints(0, TIME_MAX), ints(TIME_MAX - 1, TIME_MAX), ints(0, 1)));
+        suite.edge(
+                "short meetings just before the latest time",
+                given(
+                        ints(TIME_MAX - 9, TIME_MAX - 6),
+                        ints(TIME_MAX - 7, TIME_MAX - 4),
+                        ints(TIME_MAX - 4, TIME_MAX - 2)));
         suite.random("short meetings", 40, r -> meetings(r, r.between(1, 10), 24, 3));
         suite.random("long meetings", 40, r -> meetings(r, r.between(2, 12), 24, 15));
         suite.random("more meetings", 15, r -> meetings(r, r.between(20, 50), 200, 60));

@@ -32,7 +32,9 @@ public final class Tests implements TestSuite {
         suite.random(
                 "any number of files", 20, r -> files(r, r.between(1, 8), r.between(2, 5), 50));
         suite.scale(
-                "by twos, many", doubling(FILES_MAX / 16, 5), (r, n) -> files(r, n, 2, BLOCKS_MAX));
+                "by twos, many",
+                doubling(FILES_MAX / 16, 5),
+                (r, n) -> input(r.ints(n, BLOCKS_MAX / 2, BLOCKS_MAX), 2));
     }
 
     private static Input files(Rand r, int n, int k, int blocksMax) {

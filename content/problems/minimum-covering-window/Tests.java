@@ -49,10 +49,9 @@ public final class Tests implements TestSuite {
         return input(r.word(n, alphabet), r.word(r.between(1, requiredMax), alphabet));
     }
 
-    /// A third of n is required.
+    /// A little more than half is required, so that the longest answer exceeds 100,000 letters.
     private static Input half(Rand r, int n) {
-        int required = n / 3;
-        return input(r.word(n - required, "ab"), r.word(required, "ab"));
+        return input(r.word(n, "ab"), r.word(n * 11 / 20, "ab"));
     }
 
     private static Input lateLetter(Rand r, int n) {

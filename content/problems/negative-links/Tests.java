@@ -98,6 +98,12 @@ public final class Tests implements TestSuite {
                 4,
                 rows(ints(0, 1, -COST_MAX), ints(1, 2, -COST_MAX), ints(2, 3, -COST_MAX)),
                 0);
+        suite.edge(
+                "two links whose ends have the same digits",
+                12,
+                rows(ints(0, 1, 1), ints(1, 11, 2), ints(11, 1, -1)),
+                0);
+        suite.edge("the dearest possible way", NODES_MAX, dearestWay(), 0);
         suite.random("small networks", 50, r -> network(r, r.between(1, 5), -3, 9));
         suite.random("many links that earn", 20, r -> network(r, r.between(2, 6), -9, 9));
         suite.random("costs from potentials", 30, r -> potentials(r, r.between(2, 7), 20));
@@ -165,6 +171,12 @@ public final class Tests implements TestSuite {
             links.add(ints(0, first, 5));
         }
         return input(nodes, links.toArray(int[][]::new), 0);
+    }
+
+    private static int[][] dearestWay() {
+        int[][] links = new int[NODES_MAX - 1][];
+        Arrays.setAll(links, node -> ints(node, node + 1, COST_MAX));
+        return links;
     }
 
     static void valid(int nodes, int[][] links, int source) {

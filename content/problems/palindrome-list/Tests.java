@@ -38,6 +38,9 @@ public final class Tests implements TestSuite {
                 "the largest and smallest ids", list(VALUE_MAX, -VALUE_MAX, -VALUE_MAX, VALUE_MAX));
         suite.edge("1,001 nodes, the same both ways", list(there(1_001)));
         suite.edge("1,000 nodes, the same both ways", list(there(1_000)));
+        suite.edge("the ids differ, but are written with the same digit", list(1, 11));
+        suite.edge("ids that agree in their lowest 16 bits", list(0, 65_536));
+        suite.edge("the same Java hash code both ways", list(31, 0, 993, 0));
         suite.random("few different ids", 40, r -> input(list(r.ints(r.between(1, 7), 1, 2))));
         suite.random("there and back", 20, r -> route(r, r.between(1, 40)));
         suite.random("one id changed", 20, r -> changed(r, r.between(2, 40)));

@@ -43,19 +43,26 @@ public final class Tests implements TestSuite {
                 "k".repeat(LENGTH_MAX),
                 "k".repeat(LENGTH_MAX - 1),
                 "k");
+        words(
+                suite,
+                "two of the longest words mirror each other",
+                "a".repeat(LENGTH_MAX - 1) + "b",
+                "b" + "a".repeat(LENGTH_MAX - 1));
         suite.random("two letters", 60, r -> input((Object) r.words(r.between(1, 10), 0, 4, "ab")));
         suite.random(
                 "three letters", 20, r -> input((Object) r.words(r.between(20, 40), 0, 5, "abc")));
-        suite.scale("few mirrors", sizesUpTo(20_000), Tests::few);
+        suite.scale("few mirrors, one word many times", sizesUpTo(20_000), Tests::few);
     }
 
     private static void words(Suite suite, String reason, String... words) {
         suite.edge(reason, input((Object) words));
     }
 
-    /// Every tenth word mirrors an earlier one, with a letter repeated at one end.
+    /// Every tenth word mirrors an earlier one, with a letter repeated at one end. After these n
+    /// words, one word comes so often that the largest answer needs more than 32 bits.
     private static Input few(Rand r, int n) {
-        String[] words = new String[n];
+        String[] words = new String[n + n * 7 / 2];
+        Arrays.fill(words, n, words.length, "z");
         for (int i = 0; i < n; i++) {
             if (i % 10 == 9) {
                 String mirrored =

@@ -27,12 +27,13 @@ public final class Tests implements TestSuite {
         suite.edge("palindromes overlap", "abacabacaba");
         suite.edge("alternating letters, even length", "abababab");
         suite.edge("alternating letters, odd length", "ababababa");
+        suite.edge("the same Java hash code both ways", "fdaammawxaa");
         suite.random("two letters, short", 50, r -> text(r, r.between(1, 9), "ab"));
         suite.random("two letters, longer", 20, r -> text(r, r.between(10, 15), "ab"));
         suite.random("three letters", 20, r -> text(r, r.between(5, 15), "abc"));
         suite.random("palindromes in a row", 20, Tests::palindromes);
         suite.scale("one letter", doubling(100, 5), (r, n) -> input("a".repeat(n)));
-        suite.scale("two letters", doubling(100, 5), (r, n) -> text(r, n, "ab"));
+        suite.scale("two letters, then many", doubling(LETTERS_MAX / 16, 5), Tests::manyPieces);
         suite.scale("two letters in turn", doubling(100, 5), (r, n) -> input("ab".repeat(n / 2)));
     }
 
@@ -48,6 +49,11 @@ public final class Tests implements TestSuite {
             text.append(half).append(r.chance(0.5) ? back : back.substring(1));
         }
         return input(text.toString());
+    }
+
+    /// More than half as many pieces as letters are needed.
+    private static Input manyPieces(Rand r, int n) {
+        return input(r.word(n / 4, "ab") + r.word(n - n / 4, "abcdefghijklmnopqrstuvwxyz"));
     }
 
     static void valid(String text) {

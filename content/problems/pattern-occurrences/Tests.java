@@ -45,6 +45,9 @@ public final class Tests implements TestSuite {
                 "a long word that repeats nothing three times in a row",
                 thueMorse(2_048),
                 thueMorse(1_024));
+        suite.edge("a dollar sign between two occurrences", "a$a", "a");
+        suite.edge("a hash sign between two occurrences", "a#a", "a");
+        suite.edge("spaces at both ends of the text", " a a ", "a ");
         suite.random("two letters", 60, r -> search(r, r.between(1, 30), 6, "ab"));
         suite.random("three letters", 20, r -> search(r, r.between(10, 60), 8, "abc"));
         suite.random("repeated words", 40, Tests::repeatedWords);

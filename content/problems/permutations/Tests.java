@@ -27,6 +27,7 @@ public final class Tests implements TestSuite {
         suite.edge("zero among others", ints(0, 1, 0, -1));
         suite.edge("the largest and smallest numbers", ints(NUMBER_MAX, -NUMBER_MAX, NUMBER_MAX));
         suite.edge("two orders with the same digits", ints(1, 11));
+        suite.edge("two pairs and two single numbers", ints(1, 1, 2, 3, 3, 4));
         suite.random("short, few kinds", 40, r -> numbers(r, r.between(1, 5), 2));
         suite.random("short, many kinds", 20, r -> numbers(r, r.between(1, 5), NUMBER_MAX));
         suite.random("longer, few kinds", 12, r -> numbers(r, r.between(6, 7), 1));

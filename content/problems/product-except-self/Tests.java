@@ -34,6 +34,7 @@ public final class Tests implements TestSuite {
         suite.edge("the smallest number and the largest", ints(-GREATEST, GREATEST));
         suite.edge("the largest products", ints(46_340, 46_339, -46_340));
         suite.edge("large numbers, but for two zeros", ints(GREATEST, 0, GREATEST, 0, -GREATEST));
+        suite.edge("very many large numbers, but for two zeros", largeThenTwoZeros());
         suite.random("small numbers", 40, r -> input(r.ints(r.between(2, 6), -3, 6)));
         suite.random("without zeros", 20, r -> input(r.ints(r.between(2, 8), 1, 9)));
         suite.random("longer lists", 20, r -> input(fewFactors(r, r.between(20, 60), 30)));
@@ -56,6 +57,13 @@ public final class Tests implements TestSuite {
         int[] nums = fewFactors(r, n, 20);
         nums[r.between(0, n - 1)] = 0;
         return input(nums);
+    }
+
+    /// The product of the large numbers is beyond the range of a double.
+    private static int[] largeThenTwoZeros() {
+        int[] nums = new int[42];
+        Arrays.fill(nums, 0, 40, GREATEST);
+        return nums;
     }
 
     static void valid(int[] nums) {

@@ -28,6 +28,9 @@ public final class Tests implements TestSuite {
                 "the largest values before the range",
                 sums(ints(VALUE_MAX, VALUE_MAX, VALUE_MAX, 1, 2), "3-4 4-4"));
         suite.edge("a total beyond exact floats of 32 bits", sums(many(), "0-2000 1999-2000"));
+        suite.edge(
+                "two ranges whose ends have the same digits", sums(filled(113, 1), "1-112 11-12"));
+        suite.edge("the largest total", sums(filled(COUNT_MAX, VALUE_MAX), "0-199999 1-199998"));
         suite.random("few days", 60, r -> questions(r, r.between(1, 6), r.between(1, 10), 9));
         suite.random("more days", 20, r -> questions(r, r.between(20, 60), 30, VALUE_MAX));
         suite.scale("long ranges", sizesUpTo(100_000), Tests::longRanges);
@@ -35,8 +38,12 @@ public final class Tests implements TestSuite {
 
     /// Their total is odd and above 2^24.
     private static int[] many() {
-        int[] values = new int[2_001];
-        Arrays.fill(values, 9_999);
+        return filled(2_001, 9_999);
+    }
+
+    private static int[] filled(int n, int value) {
+        int[] values = new int[n];
+        Arrays.fill(values, value);
         return values;
     }
 

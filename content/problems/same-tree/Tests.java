@@ -42,6 +42,12 @@ public final class Tests implements TestSuite {
                 "the last of 80 nodes differs",
                 zigzag(80, depth -> depth),
                 zigzag(80, depth -> Math.min(depth, 78)));
+        suite.edge("a child with value 0 on different sides", tree(1, 0), tree(1, null, 0));
+        suite.edge("a child with value -1 on different sides", tree(1, -1), tree(1, null, -1));
+        suite.edge(
+                "only the 70th of 80 nodes differs",
+                leftChain(80, depth -> 1),
+                leftChain(80, depth -> depth == 69 ? 2 : 1));
         suite.random(
                 "small trees",
                 40,

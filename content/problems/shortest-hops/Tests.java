@@ -64,6 +64,16 @@ public final class Tests implements TestSuite {
                 ".#.##",
                 ".....");
         mesh(suite, "the way down is a detour", ".....", ".###.", ".#.#.", ".#.#.", "...#.");
+        mesh(
+                suite,
+                "heading for the last core reaches others by a detour",
+                ".#....",
+                "......",
+                "....#.",
+                "...#..",
+                "#.##.#",
+                "..#..#",
+                "......");
         suite.random("small meshes", 60, r -> scattered(r, 4, 0.3));
         suite.random("narrow meshes", 20, r -> narrow(r));
         suite.random("larger meshes", 20, r -> scattered(r, 7, 0.4));

@@ -26,6 +26,9 @@ public final class Tests implements TestSuite {
         suite.edge("numbers that sort differently as text", list(10, 9, 2, 100, 1));
         suite.edge("the difference doesn't fit into 32 bits", list(GREATEST, LEAST, 0, -2, 1));
         suite.edge("1,500 nodes in descending order", list(falling(1_500)));
+        suite.edge(
+                "the largest and the smallest value repeat",
+                list(GREATEST, GREATEST, LEAST, GREATEST, LEAST));
         suite.random("short lists", 40, r -> nodes(r, r.between(0, 8), -3, 3));
         suite.random("longer lists", 20, r -> nodes(r, r.between(15, 60), -100, 100));
         suite.random("any values", 15, r -> nodes(r, r.between(5, 40), LEAST, GREATEST));

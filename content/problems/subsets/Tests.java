@@ -22,6 +22,7 @@ public final class Tests implements TestSuite {
         suite.edge("the order by text is not the order by value", ints(2, 10, -3, 33));
         suite.edge("six modules", ints(3, 1, 4, 5, 9, 2));
         suite.edge("seven modules", ints(7, 6, 5, 4, 3, 2, 1));
+        suite.edge("one id has the digits of two others", ints(1, 2, 12));
         suite.random("few modules", 40, r -> modules(r, r.between(0, 5), 9));
         suite.random("more modules", 15, r -> modules(r, r.between(6, 8), NUMBER_MAX));
         suite.scale(

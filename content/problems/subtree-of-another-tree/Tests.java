@@ -44,6 +44,12 @@ public final class Tests implements TestSuite {
         suite.edge("large values", tree(VALUE_MAX, -VALUE_MAX), tree(-VALUE_MAX));
         suite.edge("both parts occur, but not together", tree(0, 1, 1, 2, 3, 4, 5), tree(1, 2, 5));
         suite.edge("the deepest node matches", zigzag(70, depth -> depth), tree(69));
+        suite.edge("the values -1 and -2", tree(-1), tree(-2));
+        suite.edge("an extra leaf with value 0", tree(1, 0), tree(1));
+        suite.edge(
+                "the inner grandchildren are swapped",
+                tree(1, 2, 3, null, 4, 5),
+                tree(1, 2, 3, null, 5, 4));
         suite.random(
                 "small trees",
                 50,

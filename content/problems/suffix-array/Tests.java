@@ -41,7 +41,7 @@ public final class Tests implements TestSuite {
         suite.random("repeated words", 30, Tests::repeatedWord);
         suite.scale("a short word repeated", sizesUpTo(20_000), Tests::repeated);
         suite.scale("one letter repeated", sizesUpTo(20_000), (r, n) -> input("m".repeat(n)));
-        suite.scale("random", sizesUpTo(20_000), (r, n) -> input(r.word(n, "abcdefgh ")));
+        suite.scale("random", sizesUpTo(50_000), (r, n) -> input(r.word(n, "abcdefgh ")));
     }
 
     /// A short word repeated, with a few letters changed.

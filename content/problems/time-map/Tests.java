@@ -105,6 +105,12 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "a key and a time that read like another key and time",
                 calls("set k x 11", "set k1 y 1", "get k 11", "get k1 1", "get k 1", "get k1 11"));
+        suite.edge(
+                "two keys with the same Java hash code",
+                calls("set an x 1", "get c0 1", "set c0 y 2", "get an 2"));
+        suite.edge(
+                "the last value in alphabetical order",
+                calls("set a " + "z".repeat(LENGTH_MAX) + " 5", "get a 5"));
         suite.random("one key", 30, r -> mixed(r, r.between(5, 25), 1, 12));
         suite.random("three keys", 30, r -> mixed(r, r.between(10, 40), 3, 15));
         suite.random("longer histories", 20, r -> mixed(r, r.between(80, 150), 2, 120));

@@ -30,7 +30,7 @@ public final class Tests implements TestSuite {
         suite.edge("the space comes before the letters", strings("ab", "a b", "aa", "a"), 4);
         suite.edge("messages that differ in spaces only", strings(" a", "a ", "a", "a  ", " "), 5);
         suite.edge("a longer message that begins smaller", strings("b", "aaaa", "ab"), 2);
-        suite.edge("one Java hash code", strings("ab c", "bc d", "ab c", "acac"), 2);
+        suite.edge("similar messages", strings("ab c", "bc d", "ab c", "acac"), 2);
         suite.edge(
                 "equal counts once counting is over, not before",
                 strings("a", "b", "b", "c", "c", "a", "a"),
@@ -39,6 +39,11 @@ public final class Tests implements TestSuite {
                 "messages of the greatest length",
                 strings("k".repeat(LENGTH_MAX), "k".repeat(LENGTH_MAX - 1), "j"),
                 2);
+        suite.edge(
+                "two messages with the same Java hash code",
+                strings("zmhifis", "gbevkfc", "x", "x"),
+                1);
+        suite.edge("a tie at more than 127 copies each", "p,z,b,ab,".repeat(130).split(","), 3);
         suite.random("few messages", 60, r -> log(r, r.between(1, 15), 2));
         suite.random("more messages", 20, r -> log(r, r.between(30, 60), 3));
         suite.scale("most are different", sizesUpTo(50_000), (r, n) -> large(r, n, 100));

@@ -48,7 +48,7 @@ public final class Tests implements TestSuite {
         suite.random("with zeros", 20, r -> cities(r, r.between(3, 6), 2));
         suite.random("same time both ways", 20, r -> symmetric(r, r.between(3, 7)));
         suite.random("long times", 20, r -> cities(r, r.between(5, 8), TIME_MAX));
-        suite.scale("all pairs", new int[] {11, 12, 13, 14, 15}, (r, n) -> cities(r, n, TIME_MAX));
+        suite.scale("all pairs", new int[] {11, 12, 13, 14, 15}, Tests::farApart);
     }
 
     private static int[][] constant(int n, int time) {
@@ -77,6 +77,16 @@ public final class Tests implements TestSuite {
                 dist[i][j] = r.between(1, 20);
                 dist[j][i] = dist[i][j];
             }
+        }
+        return input((Object) dist);
+    }
+
+    /// All times are near the limit, so that even the best tour takes more than 10,000,000.
+    private static Input farApart(Rand r, int n) {
+        int[][] dist = new int[n][];
+        for (int i = 0; i < n; i++) {
+            dist[i] = r.ints(n, TIME_MAX / 10 * 9, TIME_MAX);
+            dist[i][i] = 0;
         }
         return input((Object) dist);
     }

@@ -24,6 +24,14 @@ public final class Tests implements TestSuite {
         suite.edge("only negative numbers", ints(-9, -7, -4, -1), -11);
         suite.edge("the smallest sum", ints(-VALUE_MAX, -VALUE_MAX, 0, 5), -2 * VALUE_MAX);
         suite.edge("the largest sum", ints(-5, 0, VALUE_MAX, VALUE_MAX), 2 * VALUE_MAX);
+        suite.edge(
+                "the target is more than 2^31 above the first number",
+                ints(-VALUE_MAX, VALUE_MAX - 1, VALUE_MAX),
+                2 * VALUE_MAX - 1);
+        suite.edge(
+                "the target is more than 2^31 below the last number",
+                ints(-VALUE_MAX, 1 - VALUE_MAX, VALUE_MAX),
+                1 - 2 * VALUE_MAX);
         suite.random("short arrays", 50, r -> numbers(r, r.between(2, 8), 20));
         suite.random("longer arrays", 20, r -> numbers(r, r.between(20, 60), 3_000));
         suite.scale("the pair is in the middle", sizesUpTo(LENGTH_MAX), Tests::middlePair);

@@ -38,6 +38,13 @@ public final class Tests implements TestSuite {
         suite.edge("the first and the last of each kind", "azAZ09", "90ZAza");
         suite.edge("one Java hash code", "AaBB", "BBBB");
         suite.edge("powers of two beyond 64 bits", "a".repeat(65) + "b", "a".repeat(66) + "c");
+        suite.edge("equal sums of codes and of their squares", "aef", "bcg");
+        suite.edge("equal sets and sums, but other characters repeat", "abbccd", "aabcdd");
+        suite.edge("a digit and a letter whose codes are 64 apart", "0", "p");
+        suite.edge(
+                "counts that agree in their lowest 16 bits",
+                "a".repeat(65_536),
+                "b".repeat(65_536));
         suite.random("few characters", 60, r -> pair(r, r.between(0, 8), "ab0"));
         suite.random("more characters", 20, r -> pair(r, r.between(20, 60), "abcdeABC12"));
         suite.scale(

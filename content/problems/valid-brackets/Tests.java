@@ -41,6 +41,7 @@ public final class Tests implements TestSuite {
         suite.edge("spaces only", "   ");
         suite.edge("other characters between a pair", "( ~ ! z )");
         suite.edge("characters next to the brackets in ASCII", "'(*)|{z}~Z[\\]^");
+        suite.edge("all three kinds close in the order in which they opened", "([{)]}");
         suite.random("right", 30, r -> input(right(r, r.between(0, 14), true)));
         suite.random("one character is changed", 30, Tests::changed);
         suite.random("one character is missing", 15, Tests::shortened);

@@ -30,6 +30,12 @@ public final class Tests implements TestSuite {
         suite.edge("equal letters, a multiple", "aaaaaa", strings("aaa", "aaaa"));
         suite.edge("equal letters, two lengths", "aaaaaaa", strings("aaaa", "aaa"));
         suite.edge("equal letters, no combination fits", "aaaaa", strings("aaa", "aaaa"));
+        suite.edge(
+                "a word of the greatest length is needed",
+                "abcdefghijklmnopqrstx",
+                strings("abcdefghijklmnopqrst", "x"));
+        suite.edge("more than 2^64 ways to split", "a".repeat(94), strings("a", "aa"));
+        suite.edge("another word with the same Java hash code", "zmhifis", strings("gbevkfc"));
         suite.random("two letters", 60, r -> text(r, r.between(1, 12), "ab", 3));
         suite.random("three letters", 30, r -> text(r, r.between(4, 12), "abc", 6));
         suite.random("words in a row", 40, Tests::concatenated);

@@ -47,6 +47,11 @@ public final class Tests implements TestSuite {
         suite.edge("wider than high", grid("abcdef", "lkjihg"), "efghi");
         suite.edge("higher than wide", grid("ab", "dc", "ef", "hg"), "bcefgh");
         suite.edge("the wrong order of the same letters in both cases", grid("aA", "Aa"), "aaA");
+        suite.edge("a used rack has the next letter in the other case", grid("ab"), "abA");
+        suite.edge(
+                "from the first row of the largest grid to the last",
+                grid("axxxxx", "bxxxxx", "cxxxxx", "dxxxxx", "exxxxx", "fghxxx"),
+                "abcdefgh");
         suite.random("two kinds", 40, r -> anyWord(r, r.between(1, 3), r.between(1, 7), "ab"));
         suite.random("more kinds", 20, r -> anyWord(r, r.between(1, 4), r.between(1, 5), "abC"));
         suite.random("a way exists", 30, Tests::laidWord);
