@@ -47,3 +47,129 @@ programs:
       H3: pause(1); print("now"); water.hydrogen(() -> print("H"))
       H4: pause(2); water.hydrogen(() -> print("H"))
     prints: (H H O|H O H|O H H) now (H H O|H O H|O H H)
+  - about: Oxygen comes 12 seconds late. No call returns before that.
+    large: true
+    create: var water = new Water()
+    threads:
+      H1: water.hydrogen(() -> print("H")); print("returns")
+      H2: water.hydrogen(() -> print("H")); print("returns")
+      O: repeat(96, i -> pause(125)); print("now"); water.oxygen(() -> print("O"))
+    prints: now( H| O| returns){5}
+  - about: The second hydrogen atom comes 12 seconds late. No call returns before that.
+    large: true
+    create: var water = new Water()
+    threads:
+      O: water.oxygen(() -> print("O")); print("returns")
+      H1: water.hydrogen(() -> print("H")); print("returns")
+      H2: repeat(96, i -> pause(125)); print("now"); water.hydrogen(() -> print("H"))
+    prints: now( H| O| returns){5}
+  - about: Each atom has its own callback.
+    large: true
+    create: var water = new Water()
+    threads:
+      H1: water.hydrogen(() -> print("H1"))
+      H2: water.hydrogen(() -> print("H2"))
+      O: water.oxygen(() -> print("O"))
+    prints: H1 H2 O|H2 H1 O|H1 O H2|H2 O H1|O H1 H2|O H2 H1
+  - about: One molecule is done. Then four hydrogen atoms wait for oxygen.
+    large: true
+    create: var water = new Water()
+    threads:
+      H1: water.hydrogen(() -> print("H"))
+      H2: water.hydrogen(() -> print("H"))
+      O1: water.oxygen(() -> print("O"))
+      H3: pause(10); water.hydrogen(() -> print("H"))
+      H4: pause(10); water.hydrogen(() -> print("H"))
+      H5: pause(10); water.hydrogen(() -> print("H"))
+      H6: pause(10); water.hydrogen(() -> print("H"))
+      O2: pause(20); print("now"); water.oxygen(() -> print("O"))
+      O3: pause(30); print("now"); water.oxygen(() -> print("O"))
+    prints: (H H O|H O H|O H H) now (H H O|H O H|O H H) now (H H O|H O H|O H H)
+  - about: Three oxygen atoms wait, and hydrogen comes one atom at a time.
+    large: true
+    create: var water = new Water()
+    threads:
+      O1: water.oxygen(() -> print("O"))
+      O2: water.oxygen(() -> print("O"))
+      O3: water.oxygen(() -> print("O"))
+      H1: pause(10); water.hydrogen(() -> print("H"))
+      H2: pause(20); print("now"); water.hydrogen(() -> print("H"))
+      H3: pause(30); water.hydrogen(() -> print("H"))
+      H4: pause(40); print("now"); water.hydrogen(() -> print("H"))
+      H5: pause(50); water.hydrogen(() -> print("H"))
+      H6: pause(60); print("now"); water.hydrogen(() -> print("H"))
+    prints: now (H H O|H O H|O H H) now (H H O|H O H|O H H) now (H H O|H O H|O H H)
+  - about: H1 takes a while to bond, and the next three atoms are already waiting.
+    large: true
+    create: var water = new Water()
+    threads:
+      H1: 'water.hydrogen(() -> { pause(20); print("H"); })'
+      H2: water.hydrogen(() -> print("H"))
+      O1: water.oxygen(() -> print("O"))
+      H3: pause(1); water.hydrogen(() -> print("H"))
+      H4: pause(1); water.hydrogen(() -> print("H"))
+      O2: pause(1); water.oxygen(() -> print("O"))
+    prints: (H H O|H O H|O H H) (H H O|H O H|O H H)
+  - about: H2 takes a while to bond, and the next three atoms are already waiting.
+    large: true
+    create: var water = new Water()
+    threads:
+      H1: water.hydrogen(() -> print("H"))
+      H2: 'water.hydrogen(() -> { pause(20); print("H"); })'
+      O1: water.oxygen(() -> print("O"))
+      H3: pause(1); water.hydrogen(() -> print("H"))
+      H4: pause(1); water.hydrogen(() -> print("H"))
+      O2: pause(1); water.oxygen(() -> print("O"))
+    prints: (H H O|H O H|O H H) (H H O|H O H|O H H)
+  - about: O1 takes a while to bond, and the next three atoms are already waiting.
+    large: true
+    create: var water = new Water()
+    threads:
+      H1: water.hydrogen(() -> print("H"))
+      H2: water.hydrogen(() -> print("H"))
+      O1: 'water.oxygen(() -> { pause(20); print("O"); })'
+      H3: pause(1); water.hydrogen(() -> print("H"))
+      H4: pause(1); water.hydrogen(() -> print("H"))
+      O2: pause(1); water.oxygen(() -> print("O"))
+    prints: (H H O|H O H|O H H) (H H O|H O H|O H H)
+  - about: Twelve hydrogen atoms wait, and six oxygen atoms come at once.
+    large: true
+    create: var water = new Water()
+    threads:
+      H1: water.hydrogen(() -> print("H"))
+      H2: water.hydrogen(() -> print("H"))
+      H3: water.hydrogen(() -> print("H"))
+      H4: water.hydrogen(() -> print("H"))
+      H5: water.hydrogen(() -> print("H"))
+      H6: water.hydrogen(() -> print("H"))
+      H7: water.hydrogen(() -> print("H"))
+      H8: water.hydrogen(() -> print("H"))
+      H9: water.hydrogen(() -> print("H"))
+      H10: water.hydrogen(() -> print("H"))
+      H11: water.hydrogen(() -> print("H"))
+      H12: water.hydrogen(() -> print("H"))
+      O1: pause(1); water.oxygen(() -> print("O"))
+      O2: pause(1); water.oxygen(() -> print("O"))
+      O3: pause(1); water.oxygen(() -> print("O"))
+      O4: pause(1); water.oxygen(() -> print("O"))
+      O5: pause(1); water.oxygen(() -> print("O"))
+      O6: pause(1); water.oxygen(() -> print("O"))
+    prints: ((H H O|H O H|O H H) ?){6}
+  - about: Three threads form 140 molecules, one after another.
+    large: true
+    create: var water = new Water(); var done = new Phaser(3)
+    threads:
+      H1: 'repeat(140, i -> { water.hydrogen(() -> print("H")); done.arriveAndAwaitAdvance(); })'
+      H2: 'repeat(140, i -> { water.hydrogen(() -> print("H")); done.arriveAndAwaitAdvance(); })'
+      O: 'repeat(140, i -> { water.oxygen(() -> print("O")); done.arriveAndAwaitAdvance(); })'
+    prints: ((H H O|H O H|O H H) ?){140}
+  - about: Two atoms wait in object b while three others form a molecule in object a.
+    large: true
+    create: var a = new Water(); var b = new Water(); var done = new Phaser(3)
+    threads:
+      O B: b.oxygen(() -> print("b"))
+      H B: b.hydrogen(() -> print("b"))
+      H1 A: pause(1); a.hydrogen(() -> print("a")); done.arriveAndAwaitAdvance()
+      H2 A: pause(1); a.hydrogen(() -> print("a")); done.arriveAndAwaitAdvance()
+      O A: pause(1); a.oxygen(() -> print("a")); done.arriveAndAwaitAdvance(); b.hydrogen(() -> print("b"))
+    prints: a a a b b b

@@ -22,3 +22,151 @@ programs:
       P0: 'table.dine(0, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
       P2: 'table.dine(2, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
     prints: done done
+  - about: Philosopher 0 eats twice. Their neighbor 3 gets hungry in the meantime.
+    create: var table = new DiningTable(4)
+    threads:
+      P0: 'table.dine(0, () -> { print("0 starts"); print("0 ends"); }); table.dine(0, () -> { print("0 starts"); print("0 ends"); })'
+      P3: 'table.dine(3, () -> { print("3 starts"); print("3 ends"); })'
+  - about: Philosopher 0 eats for 12 seconds, and their neighbor 1 has to wait.
+    large: true
+    except: [python, go]
+    create: var table = new DiningTable(5); var eating = new Phaser(2)
+    threads:
+      P0: 'table.dine(0, () -> { eating.arriveAndAwaitAdvance(); pause(12000); print("0"); })'
+      P1: eating.arriveAndAwaitAdvance(); table.dine(1, () -> print("1"))
+      Clock: repeat(96, i -> pause(125))
+    prints: 0 1
+  - about: Philosopher 2 eats for 12 seconds, and their neighbor 1 has to wait.
+    large: true
+    except: [python, go]
+    create: var table = new DiningTable(5); var eating = new Phaser(2)
+    threads:
+      P2: 'table.dine(2, () -> { eating.arriveAndAwaitAdvance(); pause(12000); print("2"); })'
+      P1: eating.arriveAndAwaitAdvance(); table.dine(1, () -> print("1"))
+      Clock: repeat(96, i -> pause(125))
+    prints: 2 1
+  - about: Philosophers 1 and 3 wait for 0. Then they wait for each other while they eat.
+    large: true
+    create: var table = new DiningTable(4); var left = new Phaser(2); var right = new Phaser(2); var both = new Phaser(2)
+    threads:
+      P0: 'table.dine(0, () -> { left.arriveAndAwaitAdvance(); right.arriveAndAwaitAdvance(); print("0"); })'
+      P1: 'left.arriveAndAwaitAdvance(); table.dine(1, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
+      P3: 'right.arriveAndAwaitAdvance(); table.dine(3, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
+    prints: 0 done done
+  - about: Philosopher 0 eats, and 1 waits. Philosopher 3 sits next to neither, and eats along with 0.
+    large: true
+    create: var table = new DiningTable(5); var both = new Phaser(2)
+    threads:
+      P0: 'table.dine(0, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
+      P1: table.dine(1, () -> print("done"))
+      P3: 'table.dine(3, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
+    prints: done done done
+  - about: Philosopher 0 eats, and 4 waits. Philosopher 2 sits next to neither, and eats along with 0.
+    large: true
+    create: var table = new DiningTable(5); var both = new Phaser(2)
+    threads:
+      P0: 'table.dine(0, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
+      P4: table.dine(4, () -> print("done"))
+      P2: 'table.dine(2, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
+    prints: done done done
+  - about: Philosophers 1 and 5 eat, and their four neighbors wait. When 5 is done, 4 and 6 eat along with 1.
+    large: true
+    except: [java]
+    create: var table = new DiningTable(9); var eating = new Phaser(3); var served = new Phaser(2); var all = new Phaser(3)
+    threads:
+      P1: 'table.dine(1, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P5: 'table.dine(5, () -> { eating.arriveAndAwaitAdvance(); served.arriveAndAwaitAdvance(); print("done"); })'
+      P0: table.dine(0, () -> print("done"))
+      P2: table.dine(2, () -> print("done"))
+      P4: 'eating.arriveAndAwaitAdvance(); table.dine(4, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P6: 'eating.arriveAndAwaitAdvance(); table.dine(6, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      Cook: served.arriveAndAwaitAdvance()
+    prints: (done ?){6}
+  - about: Each of 5 philosophers eats in turn, and the next one has to wait.
+    large: true
+    create: var table = new DiningTable(5); var eating = new Phaser(2)
+    threads:
+      Eater: 'repeat(5, i -> table.dine(3 * i % 5, () -> { eating.arriveAndAwaitAdvance(); print("eater"); }))'
+      Neighbor: 'repeat(5, i -> { eating.arriveAndAwaitAdvance(); table.dine((3 * i + 1) % 5, () -> print("neighbor")); })'
+    prints: (eater neighbor ){4}eater neighbor
+  - about: Each of 67 philosophers eats in turn, and the next one has to wait.
+    large: true
+    create: var table = new DiningTable(67); var eating = new Phaser(2)
+    threads:
+      Eater: 'repeat(67, i -> table.dine(3 * i % 67, () -> { eating.arriveAndAwaitAdvance(); print("eater"); }))'
+      Neighbor: 'repeat(67, i -> { eating.arriveAndAwaitAdvance(); table.dine((3 * i + 1) % 67, () -> print("neighbor")); })'
+    prints: (eater neighbor ){66}eater neighbor
+  - about: Each of 67 philosophers eats in turn, and the previous one has to wait.
+    large: true
+    create: var table = new DiningTable(67); var eating = new Phaser(2)
+    threads:
+      Eater: 'repeat(67, i -> table.dine(3 * i % 67, () -> { eating.arriveAndAwaitAdvance(); print("eater"); }))'
+      Neighbor: 'repeat(67, i -> { eating.arriveAndAwaitAdvance(); table.dine((3 * i + 66) % 67, () -> print("neighbor")); })'
+    prints: (eater neighbor ){66}eater neighbor
+  - about: While philosopher 0 eats at a table of 300, everyone but their neighbors eats, too.
+    large: true
+    create: var table = new DiningTable(300); var both = new Phaser(2)
+    threads:
+      P0: 'table.dine(0, () -> { both.arriveAndAwaitAdvance(); both.arriveAndAwaitAdvance(); })'
+      Others: both.arriveAndAwaitAdvance(); repeat(297, i -> table.dine(i + 2, () -> print("eats"))); both.arriveAndAwaitAdvance()
+    prints: (eats ){296}eats
+  - about: Philosophers 1 and 3 of four wait for each other while they eat.
+    large: true
+    create: var table = new DiningTable(4); var all = new Phaser(2)
+    threads:
+      P1: 'table.dine(1, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P3: 'table.dine(3, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+    prints: (done ?){2}
+  - about: Philosophers 1 and 4 of five wait for each other while they eat.
+    large: true
+    create: var table = new DiningTable(5); var all = new Phaser(2)
+    threads:
+      P1: 'table.dine(1, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P4: 'table.dine(4, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+    prints: (done ?){2}
+  - about: Philosophers 1, 3 and 5 of six wait for each other while they eat.
+    large: true
+    create: var table = new DiningTable(6); var all = new Phaser(3)
+    threads:
+      P1: 'table.dine(1, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P3: 'table.dine(3, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P5: 'table.dine(5, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+    prints: (done ?){3}
+  - about: At a table of 34, all 17 philosophers with even numbers wait for each other while they eat.
+    large: true
+    create: var table = new DiningTable(34); var all = new Phaser(17)
+    threads:
+      P0: 'table.dine(0, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P2: 'table.dine(2, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P4: 'table.dine(4, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P6: 'table.dine(6, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P8: 'table.dine(8, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P10: 'table.dine(10, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P12: 'table.dine(12, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P14: 'table.dine(14, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P16: 'table.dine(16, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P18: 'table.dine(18, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P20: 'table.dine(20, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P22: 'table.dine(22, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P24: 'table.dine(24, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P26: 'table.dine(26, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P28: 'table.dine(28, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P30: 'table.dine(30, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      P32: 'table.dine(32, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+    prints: (done ?){17}
+  - about: Two neighbors eat 150 times each, and each meal takes 1 ms.
+    large: true
+    except: [go]
+    create: var table = new DiningTable(2)
+    threads:
+      P0: 'repeat(150, i -> table.dine(0, () -> { print("starts"); pause(1); print("ends"); }))'
+      P1: 'repeat(150, i -> table.dine(1, () -> { print("starts"); pause(1); print("ends"); }))'
+    prints: (starts ends ){299}starts ends
+  - about: Philosophers at two tables wait for each other while they eat.
+    large: true
+    create: var a = new DiningTable(5); var b = new DiningTable(2); var all = new Phaser(3)
+    threads:
+      A0: 'a.dine(0, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      A3: 'a.dine(3, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+      B0: 'b.dine(0, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
+    prints: done done done

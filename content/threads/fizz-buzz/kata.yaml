@@ -29,3 +29,133 @@ programs:
       Buzz: game.buzz(() -> print("buzz"))
       Number: 'game.number(n -> print("" + n))'
     prints: 13 14 fizzbuzz
+  - about: Four threads count from 5 to 9, so one word follows another, and Fizz prints twice.
+    create: var game = new FizzBuzz(5, 9)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: buzz fizz 7 8 fizz
+  - about: The only number is 1.
+    large: true
+    create: var game = new FizzBuzz(1, 1)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: 1
+  - about: The only number is 3.
+    large: true
+    create: var game = new FizzBuzz(3, 3)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: fizz
+  - about: The only number is 10.
+    large: true
+    create: var game = new FizzBuzz(10, 10)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: buzz
+  - about: The only number is 15.
+    large: true
+    create: var game = new FizzBuzz(15, 15)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: fizzbuzz
+  - about: Four threads count from -16 to 6.
+    large: true
+    create: var game = new FizzBuzz(-16, 6)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: -16 fizzbuzz -14 -13 fizz -11 buzz fizz -8 -7 fizz buzz -4 fizz -2 -1 fizzbuzz 1 2 fizz 4 buzz fizz
+  - about: Four threads count from -2 to 0.
+    large: true
+    create: var game = new FizzBuzz(-2, 0)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: -2 -1 fizzbuzz
+  - about: Four threads count from 0 to 301.
+    large: true
+    create: var game = new FizzBuzz(0, 301)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: (fizzbuzz \d*1 \d*2 fizz \d*4 buzz fizz \d*7 \d*8 fizz buzz \d*1 fizz \d*3 \d*4 fizzbuzz \d*6 \d*7 fizz \d*9 buzz fizz \d*2 \d*3 fizz buzz \d*6 fizz \d*8 \d*9 ){10}fizzbuzz 301
+  - about: Four threads count from 999,989 to 1,000,000.
+    large: true
+    create: var game = new FizzBuzz(999989, 1000000)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: 999989 fizzbuzz 999991 999992 fizz 999994 buzz fizz 999997 999998 fizz buzz
+  - about: Number waits, and the others start 12 seconds late.
+    large: true
+    except: [go]
+    create: var game = new FizzBuzz(10, 11)
+    threads:
+      Fizz: repeat(96, i -> pause(125)); game.fizz(() -> print("fizz"))
+      Buzz: repeat(96, i -> pause(125)); game.buzz(() -> print("buzz"))
+      Both: repeat(96, i -> pause(125)); game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: game.number(n -> print("" + n))
+    prints: buzz 11
+  - about: Fizz waits, and the others start 12 seconds late.
+    large: true
+    except: [go]
+    create: var game = new FizzBuzz(5, 6)
+    threads:
+      Fizz: game.fizz(() -> print("fizz"))
+      Buzz: repeat(96, i -> pause(125)); game.buzz(() -> print("buzz"))
+      Both: repeat(96, i -> pause(125)); game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: repeat(96, i -> pause(125)); game.number(n -> print("" + n))
+    prints: buzz fizz
+  - about: Buzz waits, and the others start 12 seconds late.
+    large: true
+    except: [go]
+    create: var game = new FizzBuzz(4, 5)
+    threads:
+      Fizz: repeat(96, i -> pause(125)); game.fizz(() -> print("fizz"))
+      Buzz: game.buzz(() -> print("buzz"))
+      Both: repeat(96, i -> pause(125)); game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: repeat(96, i -> pause(125)); game.number(n -> print("" + n))
+    prints: 4 buzz
+  - about: Both waits, and the others start 12 seconds late.
+    large: true
+    except: [go]
+    create: var game = new FizzBuzz(14, 15)
+    threads:
+      Fizz: repeat(96, i -> pause(125)); game.fizz(() -> print("fizz"))
+      Buzz: repeat(96, i -> pause(125)); game.buzz(() -> print("buzz"))
+      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      Number: repeat(96, i -> pause(125)); game.number(n -> print("" + n))
+    prints: 14 fizzbuzz
+  - about: Number B waits for game b while four threads play game a.
+    large: true
+    create: var a = new FizzBuzz(3, 3); var b = new FizzBuzz(10, 11); var done = new Phaser(3)
+    threads:
+      Number B: b.number(n -> print("" + n))
+      Fizz: a.fizz(() -> print("fizz")); done.arriveAndAwaitAdvance(); b.fizz(() -> print("fizz"))
+      Both: a.fizzBuzz(() -> print("fizzbuzz")); done.arriveAndAwaitAdvance(); b.fizzBuzz(() -> print("fizzbuzz"))
+      Number A: a.number(n -> print("" + n))
+      Buzz: a.buzz(() -> print("buzz")); done.arriveAndAwaitAdvance(); b.buzz(() -> print("buzz"))
+    prints: fizz buzz 11

@@ -12,3 +12,69 @@ programs:
       B: game.pong(() -> print("pong"))
       A: game.ping(() -> print("ping"))
     prints: ping pong ping pong
+  - about: Two threads print one round.
+    create: var game = new PingPong(1)
+    threads:
+      A: game.ping(() -> print("ping"))
+      B: game.pong(() -> print("pong"))
+    prints: ping pong
+  - about: Two threads print three rounds.
+    create: var game = new PingPong(3)
+    threads:
+      A: game.ping(() -> print("ping"))
+      B: game.pong(() -> print("pong"))
+    prints: ping pong ping pong ping pong
+  - about: There are no rounds, so both threads end without a word.
+    large: true
+    create: var game = new PingPong(0)
+    threads:
+      A: game.ping(() -> print("ping"))
+      B: game.pong(() -> print("pong"))
+      Main: print("start")
+    prints: start
+  - about: Two threads print 300 rounds.
+    large: true
+    create: var game = new PingPong(300)
+    threads:
+      A: game.ping(() -> print("ping"))
+      B: game.pong(() -> print("pong"))
+    prints: (ping pong ){299}ping pong
+  - about: Two threads print 1,100 rounds.
+    large: true
+    create: var game = new PingPong(1100)
+    threads:
+      A: game.ping(() -> print("ping"))
+      B: game.pong(() -> print("pong"))
+    prints: (ping pong ){1000}(ping pong ){99}ping pong
+  - about: A starts 12 seconds late.
+    large: true
+    except: [go]
+    create: var game = new PingPong(2)
+    threads:
+      B: game.pong(() -> print("pong"))
+      A: repeat(96, i -> pause(125)); game.ping(() -> print("ping"))
+    prints: ping pong ping pong
+  - about: B starts 12 seconds late.
+    large: true
+    except: [go]
+    create: var game = new PingPong(2)
+    threads:
+      A: game.ping(() -> print("ping"))
+      B: repeat(96, i -> pause(125)); game.pong(() -> print("pong"))
+    prints: ping pong ping pong
+  - about: Each word takes a while to print.
+    large: true
+    except: [go]
+    create: var game = new PingPong(5)
+    threads:
+      A: 'game.ping(() -> { pause(20); print("ping"); })'
+      B: 'game.pong(() -> { pause(30); print("pong"); })'
+    prints: (ping pong ){4}ping pong
+  - about: B waits for the second game while A and C play the first. Then C plays with B.
+    large: true
+    create: var one = new PingPong(1); var two = new PingPong(2)
+    threads:
+      B: two.pong(() -> print("pong2"))
+      A: one.ping(() -> print("ping1"))
+      C: one.pong(() -> print("pong1")); two.ping(() -> print("ping2"))
+    prints: ping1 pong1 ping2 pong2 ping2 pong2

@@ -3,6 +3,7 @@ package kata
 type FizzBuzz struct{}
 
 // NewFizzBuzz returns a game that counts from first to last, and includes both.
+// -1,000,000 <= first <= last <= 1,000,000.
 func NewFizzBuzz(first, last int) *FizzBuzz {
 	return &FizzBuzz{}
 }

@@ -4,7 +4,7 @@ package kata
 import "sync"
 
 type Bridge struct {
-	turnstile sync.Mutex
+	turnstile chan struct{} // unlike a mutex, a channel serves waiting goroutines in order
 	bridge    sync.Mutex
 	sides     [2]side
 }
@@ -15,21 +15,21 @@ type side struct {
 }
 
 func NewBridge() *Bridge {
-	return &Bridge{}
+	return &Bridge{turnstile: make(chan struct{}, 1)}
 }
 
 func (b *Bridge) Eastbound(drive func()) { b.cross(&b.sides[0], drive) }
 func (b *Bridge) Westbound(drive func()) { b.cross(&b.sides[1], drive) }
 
 func (b *Bridge) cross(s *side, drive func()) {
-	b.turnstile.Lock()
+	b.turnstile <- struct{}{}
 	s.Lock()
 	s.cars++
 	if s.cars == 1 {
 		b.bridge.Lock()
 	}
 	s.Unlock()
-	b.turnstile.Unlock()
+	<-b.turnstile
 
 	drive()
 

@@ -1,10 +1,11 @@
-# Everyone passes a turnstile. Whoever waits for the bridge stands in it, so nobody overtakes.
-from threading import Condition, Lock
+# Each car waits until the car ahead has passed the turnstile, so nobody overtakes.
+from threading import Condition, Event
 
 
 class Bridge:
     def __init__(self):
-        self.turnstile = Lock()
+        self.last_passed = Event()
+        self.last_passed.set()
         self.changed = Condition()
         self.cars = 0
         self.east = False
@@ -16,10 +17,15 @@ class Bridge:
         self._cross(False, drive)
 
     def _cross(self, to_east, drive):
-        with self.turnstile, self.changed:
+        passed = Event()
+        with self.changed:
+            car_ahead, self.last_passed = self.last_passed, passed
+        car_ahead.wait()
+        with self.changed:
             self.changed.wait_for(lambda: self.cars == 0 or self.east == to_east)
             self.east = to_east
             self.cars += 1
+        passed.set()
         drive()
         with self.changed:
             self.cars -= 1
