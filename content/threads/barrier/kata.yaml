@@ -25,3 +25,86 @@ programs:
       B: barrier.await(); print("one"); barrier.await(); print("two")
       C: barrier.await(); print("one"); barrier.await(); print("two")
     prints: one one one two two two
+  - about: Two threads meet four times.
+    create: var barrier = new Barrier(2)
+    threads:
+      T1: barrier.await(); print("one"); barrier.await(); print("two"); barrier.await(); print("three"); barrier.await(); print("four")
+      T2: barrier.await(); print("one"); barrier.await(); print("two"); barrier.await(); print("three"); barrier.await(); print("four")
+    prints: one one two two three three four four
+  - about: Three threads meet three times. Some are slow in the second round.
+    create: var barrier = new Barrier(3)
+    pick: 3
+    threads:
+      Fast: barrier.await(); print("one"); barrier.await(); print("two"); barrier.await(); print("three")
+      Slow: barrier.await(); print("one"); pause(1); barrier.await(); print("two"); barrier.await(); print("three")
+    prints: one one one two two two three three three
+  - about: B arrives 100 seconds after A.
+    large: true
+    create: var barrier = new Barrier(2)
+    threads:
+      A: barrier.await(); print("on")
+      B: pause(100000); print("B"); barrier.await(); print("on")
+    prints: B on on
+  - about: Five threads meet six times. Each one works at its own speed.
+    large: true
+    create: var barrier = new Barrier(5)
+    threads:
+      T1: 'repeat(3, i -> { pause(1); print("one"); barrier.await(); pause(5); print("two"); barrier.await(); })'
+      T2: 'repeat(3, i -> { pause(2); print("one"); barrier.await(); pause(4); print("two"); barrier.await(); })'
+      T3: 'repeat(3, i -> { pause(3); print("one"); barrier.await(); pause(3); print("two"); barrier.await(); })'
+      T4: 'repeat(3, i -> { pause(4); print("one"); barrier.await(); pause(2); print("two"); barrier.await(); })'
+      T5: 'repeat(3, i -> { pause(5); print("one"); barrier.await(); pause(1); print("two"); barrier.await(); })'
+    afterwards: print("done")
+    prints: ((one ){5}(two ){5}){3}done
+  - about: Four threads meet twenty times without a break.
+    large: true
+    create: var barrier = new Barrier(4)
+    threads:
+      T1: 'repeat(10, i -> { barrier.await(); print("one"); barrier.await(); print("two"); })'
+      T2: 'repeat(10, i -> { barrier.await(); print("one"); barrier.await(); print("two"); })'
+      T3: 'repeat(10, i -> { barrier.await(); print("one"); barrier.await(); print("two"); })'
+      T4: 'repeat(10, i -> { barrier.await(); print("one"); barrier.await(); print("two"); })'
+    afterwards: print("done")
+    prints: ((one ){4}(two ){4}){10}done
+  - about: Two threads meet 260 times.
+    except: [java, go]
+    large: true
+    create: var barrier = new Barrier(2)
+    threads:
+      T1: 'repeat(130, i -> { barrier.await(); print("one"); barrier.await(); print("two"); })'
+      T2: 'repeat(130, i -> { barrier.await(); print("one"); barrier.await(); print("two"); })'
+    afterwards: print("done")
+    prints: (one one two two ){130}done
+  - about: Two threads meet 1,100 times.
+    except: [python]
+    large: true
+    create: var barrier = new Barrier(2)
+    threads:
+      T1: 'repeat(550, i -> { barrier.await(); print("one"); barrier.await(); print("two"); })'
+      T2: 'repeat(550, i -> { barrier.await(); print("one"); barrier.await(); print("two"); })'
+    afterwards: print("done")
+    prints: (one one two two ){550}done
+  - about: There are two barriers. A waits at one while C and D meet twice at the other. B comes last.
+    large: true
+    create: var barrier = new Barrier(2); var other = new Barrier(2)
+    threads:
+      A: barrier.await(); print("on")
+      B: pause(2); print("B"); barrier.await(); print("on")
+      C: pause(1); other.await(); other.await()
+      D: pause(1); other.await(); other.await()
+    prints: B on on
+  - about: The barriers are for two and three threads. A and B meet at the first. Then they meet C at the second.
+    large: true
+    create: var barrier = new Barrier(2); var other = new Barrier(3)
+    threads:
+      A: barrier.await(); print("one"); other.await(); print("two")
+      B: barrier.await(); print("one"); other.await(); print("two")
+      C: other.await(); print("two")
+    prints: one one two two two
+  - about: 130 threads meet twice. T is the last to arrive.
+    except: [python, go]
+    large: true
+    create: 'var barrier = new Barrier(130); Callable<Object> meet = () -> { barrier.await(); print("on"); barrier.await(); return null; }'
+    threads:
+      T: repeat(129, i -> Thread.startVirtualThread(new FutureTask<>(meet))); pause(1); print("T"); barrier.await(); barrier.await(); print("done")
+    prints: T (on ){129}done

@@ -39,3 +39,139 @@ programs:
       C1: queue.take()
       C2: queue.take()
       P: queue.put("A"); queue.put("B")
+  - about: One job is an empty string, and one comes twice.
+    large: true
+    create: var queue = new JobQueue<String>()
+    threads:
+      T: queue.put("A"); queue.put("A"); queue.put(""); queue.put(""); queue.take(); queue.take(); queue.take(); queue.close(); queue.take(); queue.take()
+  - about: One thread uses two queues, and closes one.
+    large: true
+    create: var queue = new JobQueue<String>(); var other = new JobQueue<String>()
+    threads:
+      T: queue.put("A"); other.put("B"); other.close(); other.take(); other.take(); queue.put("C"); queue.take(); queue.take(); queue.take()
+  - about: C1 waits and is interrupted. P puts A, and C2 takes it.
+    except: [python]
+    create: var queue = new JobQueue<String>()
+    threads:
+      C1: queue.take()
+      P: interrupt("C1"); queue.put("A")
+      C2: queue.take()
+  - about: One thread uses the queue, and is interrupted when it waits.
+    except: [python]
+    create: var queue = new JobQueue<String>()
+    threads:
+      T: queue.put("A"); queue.put("B"); queue.take(); queue.take(); queue.take(); interrupt("T")
+  - about: The queue is empty. Three threads put a job and take one, or close the queue.
+    except: [python]
+    create: var queue = new JobQueue<String>()
+    pick: 3
+    threads:
+      Both: queue.put("B"); queue.take()
+      Close: queue.close()
+    afterwards: queue.close(); queue.take()
+  - about: The queue holds one job. Two threads use it.
+    create: var queue = new JobQueue<String>(); queue.put("A")
+    pick: 2
+    threads:
+      Put: queue.put("X")
+      Take: queue.take()
+      Close: queue.close()
+    afterwards: queue.close(); queue.take(); queue.take(); queue.take(); queue.take()
+  - about: The queue is closed and holds two jobs. Two threads use it.
+    create: var queue = new JobQueue<String>(); queue.put("A"); queue.put("B"); queue.close()
+    pick: 2
+    threads:
+      Put: queue.put("X")
+      Take: queue.take(); queue.take()
+      Close: queue.close()
+    afterwards: queue.take(); queue.take()
+  - about: The queue holds one job. Two threads make two calls each.
+    create: var queue = new JobQueue<String>(); queue.put("A")
+    pick: 2
+    threads:
+      Both: queue.put("B"); queue.take()
+      Close: queue.close(); queue.take()
+  - about: Three consumers wait. P puts two jobs and closes the queue.
+    large: true
+    create: var queue = new JobQueue<String>()
+    threads:
+      C1: queue.take()
+      C2: queue.take()
+      C3: queue.take()
+      P: pause(1); queue.put("A"); queue.put("B"); queue.close()
+  - about: C1 and C2 wait. P puts A and interrupts C1 at once.
+    except: [python]
+    large: true
+    create: var queue = new JobQueue<String>()
+    threads:
+      C1: queue.take()
+      C2: pause(1); queue.take()
+      P: pause(2); queue.put("A"); interrupt("C1")
+  - about: C waits 100 seconds for a job.
+    large: true
+    create: var queue = new JobQueue<String>()
+    threads:
+      C: queue.take()
+      P: pause(100000); queue.put("A")
+  - about: Five consumers wait. Then P puts five jobs.
+    large: true
+    create: var queue = new JobQueue<String>()
+    threads:
+      C1: queue.take(); print("job")
+      C2: queue.take(); print("job")
+      C3: queue.take(); print("job")
+      C4: queue.take(); print("job")
+      C5: queue.take(); print("job")
+      P: pause(1); print("puts"); repeat(5, i -> queue.put("A"))
+    prints: puts job job job job job
+  - about: Twenty consumers wait until P closes the queue.
+    large: true
+    create: var queue = new JobQueue<String>()
+    threads:
+      C1: queue.take(); print("ends")
+      C2: queue.take(); print("ends")
+      C3: queue.take(); print("ends")
+      C4: queue.take(); print("ends")
+      C5: queue.take(); print("ends")
+      C6: queue.take(); print("ends")
+      C7: queue.take(); print("ends")
+      C8: queue.take(); print("ends")
+      C9: queue.take(); print("ends")
+      C10: queue.take(); print("ends")
+      C11: queue.take(); print("ends")
+      C12: queue.take(); print("ends")
+      C13: queue.take(); print("ends")
+      C14: queue.take(); print("ends")
+      C15: queue.take(); print("ends")
+      C16: queue.take(); print("ends")
+      C17: queue.take(); print("ends")
+      C18: queue.take(); print("ends")
+      C19: queue.take(); print("ends")
+      C20: queue.take(); print("ends")
+      P: pause(1); print("closes"); queue.close()
+    prints: closes( ends){20}
+  - about: The queue is closed. One thread calls take 1,100 times.
+    except: [python]
+    large: true
+    create: var queue = new JobQueue<String>(); queue.close()
+    threads:
+      T: repeat(1100, i -> queue.take()); queue.take(); queue.put("A")
+  - about: One thread closes the queue three times. It still holds a job.
+    large: true
+    create: var queue = new JobQueue<String>(); queue.put("A")
+    threads:
+      T: repeat(3, i -> queue.close()); queue.put("B"); queue.take(); queue.take()
+  - about: One thread puts jobs faster than it takes them, until 140 are left. Then it closes the queue and takes those.
+    except: [go]
+    large: true
+    create: var queue = new JobQueue<String>()
+    threads:
+      T: 'repeat(35, i -> { queue.put("A"); queue.put("B"); queue.put("C"); queue.put("D"); queue.put("E"); print(queue.take()); }); queue.close(); repeat(140, i -> print(queue.take()))'
+    prints: (A B C D E ){34}A B C D E
+  - about: One thread puts 1,100 jobs before it takes the first.
+    except: [go]
+    large: true
+    create: var queue = new JobQueue<String>(); queue.put("A")
+    threads:
+      T: repeat(1100, i -> queue.put("B")); print("" + queue.put("C")); print(queue.take())
+    prints: (?i:true) A

@@ -16,5 +16,5 @@ func (p *Permits) TryAcquire() bool {
 	return false
 }
 
-// Release adds a permit.
+// Release adds a permit. Their number has no upper limit.
 func (p *Permits) Release() {}

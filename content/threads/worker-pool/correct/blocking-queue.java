@@ -29,8 +29,8 @@ final class WorkerPool {
                 }
                 task.run();
             } catch (InterruptedException e) {
-                return;
-            } catch (RuntimeException e) {
+                // A task left the thread interrupted. Only STOP ends a worker.
+            } catch (Throwable e) {
                 System.err.println("A task failed: " + e);
             }
         }

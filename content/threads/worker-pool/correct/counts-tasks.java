@@ -32,9 +32,10 @@ final class WorkerPool {
         for (Runnable task = next(); task != null; task = next()) {
             try {
                 task.run();
-            } catch (RuntimeException e) {
+            } catch (Throwable e) {
                 System.err.println("A task failed: " + e);
             }
+            Thread.interrupted(); // the next task must not see an interrupt that this one left
         }
     }
 

@@ -26,9 +26,10 @@ final class WorkerPool {
             for (Runnable task = next(); task != null; task = next()) {
                 try {
                     task.run();
-                } catch (RuntimeException e) {
+                } catch (Throwable e) {
                     System.err.println("A task failed: " + e);
                 }
+                Thread.interrupted(); // an interrupt that the task left would end the next wait
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -7,7 +7,8 @@ func NewWorkerPool(workers int) *WorkerPool {
 	return &WorkerPool{}
 }
 
-// Submit runs the task in a worker as soon as one is free. It doesn't wait for it.
+// Submit runs the task in a worker as soon as one is free. It doesn't wait for it: there's room for
+// any number of tasks.
 func (p *WorkerPool) Submit(task func()) {}
 
 // Close waits until every task has run. Nobody submits tasks after that.

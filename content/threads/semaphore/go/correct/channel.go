@@ -1,14 +1,14 @@
-// Each permit is a token in a channel with room for many.
+// Each permit is a token in a channel that never fills up. Empty tokens take no memory.
 package kata
 
-const permitsMax = 1000
+import "math"
 
 type Permits struct {
 	tokens chan struct{}
 }
 
 func NewPermits(available int) *Permits {
-	p := &Permits{make(chan struct{}, permitsMax)}
+	p := &Permits{make(chan struct{}, math.MaxInt)}
 	for i := 0; i < available; i++ {
 		p.Release()
 	}

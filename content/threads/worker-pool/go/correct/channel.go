@@ -1,4 +1,4 @@
-// Workers range over a channel, and Close closes it.
+// Workers range over a channel. One goroutine keeps the tasks that no worker is ready for.
 package kata
 
 import (
@@ -12,12 +12,14 @@ type WorkerPool struct {
 }
 
 func NewWorkerPool(workers int) *WorkerPool {
-	p := &WorkerPool{tasks: make(chan func(), 100)}
+	p := &WorkerPool{tasks: make(chan func())}
+	ready := make(chan func())
+	go forward(p.tasks, ready)
 	for i := 0; i < workers; i++ {
 		p.workers.Add(1)
 		go func() {
 			defer p.workers.Done()
-			for task := range p.tasks {
+			for task := range ready {
 				if err := try(task); err != nil {
 					fmt.Println(err)
 				}
@@ -25,6 +27,29 @@ func NewWorkerPool(workers int) *WorkerPool {
 		}()
 	}
 	return p
+}
+
+// forward always receives, and closes out when it has sent the last task.
+func forward(in <-chan func(), out chan<- func()) {
+	var waiting []func()
+	for in != nil || len(waiting) > 0 {
+		var send chan<- func() // a nil channel is never ready
+		var first func()
+		if len(waiting) > 0 {
+			send, first = out, waiting[0]
+		}
+		select {
+		case task, open := <-in:
+			if open {
+				waiting = append(waiting, task)
+			} else {
+				in = nil
+			}
+		case send <- first:
+			waiting = waiting[1:]
+		}
+	}
+	close(out)
 }
 
 func try(task func()) (err error) {
