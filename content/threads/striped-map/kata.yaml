@@ -50,3 +50,144 @@ programs:
     threads:
       T1: map.remove(3); map.put(2, "B")
       T2: map.size()
+  - about: The map is empty. Two threads use key 1.
+    except: [go]
+    create: var map = new StripedMap<Integer, String>(2)
+    pick: 2
+    threads:
+      Put: map.put(1, "B")
+      Create: map.getOrCreate(1, key -> "C")
+      Remove: map.remove(1); map.size()
+      Get: map.get(1); map.size()
+    afterwards: map.get(1); map.size()
+  - about: The map has key 1, and two threads use it.
+    except: [go]
+    create: var map = new StripedMap<Integer, String>(2); map.put(1, "A")
+    pick: 2
+    threads:
+      Put: map.put(1, "B")
+      Create: map.getOrCreate(1, key -> "C")
+      Remove: map.remove(1); map.size()
+      Get: map.get(1); map.size()
+    afterwards: map.get(1); map.size()
+  - about: The map has keys 1 and 2. Two threads add and remove keys.
+    except: [go]
+    create: var map = new StripedMap<Integer, String>(2); map.put(1, "A"); map.put(2, "B")
+    pick: 2
+    threads:
+      Put: map.put(3, "C")
+      Create 4: map.getOrCreate(4, key -> "D")
+      Remove 1: map.remove(1)
+      Remove 2: map.remove(2)
+    afterwards: map.get(1); map.get(3); map.get(4); map.size()
+  - about: The map is empty. Two threads create values for different keys.
+    except: [go]
+    create: var map = new StripedMap<Integer, String>(2)
+    pick: 2
+    threads:
+      Create 1: map.getOrCreate(1, key -> "A")
+      Create 2: map.getOrCreate(2, key -> "B")
+      Create 3: map.getOrCreate(3, key -> "C")
+    afterwards: map.get(1); map.get(3); map.size()
+  - about: The map has key 2. T1 adds key 1 and removes key 2, so it's never empty.
+    except: [go]
+    create: var map = new StripedMap<Integer, String>(2); map.put(2, "A")
+    threads:
+      T1: map.getOrCreate(1, key -> "B"); map.remove(2)
+      T2: map.size()
+    afterwards: map.size()
+  - about: There is one stripe. One thread uses the key 0, a large key, and empty strings.
+    except: [go]
+    create: var map = new StripedMap<Integer, String>(1)
+    threads:
+      T: map.put(0, ""); map.put(1000, "A"); map.get(0); map.get(1000); map.remove(0); map.remove(1000); map.size(); map.getOrCreate(0, key -> "V" + key); map.getOrCreate(1000, key -> "")
+  - about: Three threads create values for three different stripes. They wait for each other.
+    except: [go]
+    large: true
+    create: var map = new StripedMap<Integer, String>(3); var all = new Phaser(3)
+    threads:
+      T1: 'map.getOrCreate(3, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
+      T2: 'map.getOrCreate(65536, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
+      T3: 'map.getOrCreate(5, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
+    prints: done done done
+  - about: There are 100 stripes. Six threads create values for different stripes, and wait for each other.
+    except: [go]
+    large: true
+    create: var map = new StripedMap<Integer, String>(100); var all = new Phaser(6)
+    threads:
+      T1: 'map.getOrCreate(0, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
+      T2: 'map.getOrCreate(1, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
+      T3: 'map.getOrCreate(16, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
+      T4: 'map.getOrCreate(32, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
+      T5: 'map.getOrCreate(64, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
+      T6: 'map.getOrCreate(150, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
+    prints: 'done( done){5}'
+  - about: T1 creates key 1, which takes until T3 is done with the other stripe. T2 uses the stripe of T1.
+    except: [go]
+    large: true
+    create: var map = new StripedMap<Integer, String>(2); var both = new Phaser(2)
+    threads:
+      T1: 'map.getOrCreate(1, key -> { both.arriveAndAwaitAdvance(); both.arriveAndAwaitAdvance(); return "A"; })'
+      T2: pause(1); map.put(3, "B")
+      T3: both.arriveAndAwaitAdvance(); pause(2); map.get(2); map.getOrCreate(2, key -> "C"); map.remove(2); repeat(70, i -> map.put(2 * i + 2, "D")); both.arriveAndAwaitAdvance(); print("done")
+    prints: done
+  - about: T1 creates key 2, which takes until T3 is done with the other stripe. T2 uses the stripe of T1.
+    except: [go]
+    large: true
+    create: var map = new StripedMap<Integer, String>(2); var both = new Phaser(2)
+    threads:
+      T1: 'map.getOrCreate(2, key -> { both.arriveAndAwaitAdvance(); both.arriveAndAwaitAdvance(); return "A"; })'
+      T2: pause(1); map.put(4, "B")
+      T3: both.arriveAndAwaitAdvance(); pause(2); map.get(1); map.getOrCreate(1, key -> "C"); map.remove(1); repeat(70, i -> map.put(2 * i + 1, "D")); both.arriveAndAwaitAdvance(); print("done")
+    prints: done
+  - about: T1 takes a minute to create key 1. Meanwhile, T2 creates the same key, and T3 asks for the size.
+    except: [go]
+    large: true
+    create: var map = new StripedMap<Integer, String>(2); map.put(3, "C")
+    threads:
+      T1: 'map.getOrCreate(1, key -> { pause(60000); return "A"; })'
+      T2: pause(1); map.getOrCreate(1, key -> "B")
+      T3: pause(2); map.size()
+    afterwards: map.get(1); map.size()
+  - about: The key is there already, so nobody calls create.
+    except: [go]
+    large: true
+    create: var map = new StripedMap<Integer, String>(2); map.put(1, "A")
+    threads:
+      T: 'map.getOrCreate(1, key -> { print("created"); return "B"; }); print("done")'
+    prints: done
+  - about: There are two maps.
+    except: [go]
+    large: true
+    create: var map = new StripedMap<Integer, String>(2); var other = new StripedMap<Integer, String>(3)
+    threads:
+      T: map.put(1, "A"); other.get(1); other.size(); other.put(1, "B"); other.remove(1); map.get(1); map.size()
+  - about: T1 creates a value in one map, which takes until T2 is done with another map.
+    except: [go]
+    large: true
+    create: var map = new StripedMap<Integer, String>(2); var other = new StripedMap<Integer, String>(2); var both = new Phaser(2)
+    threads:
+      T1: 'map.getOrCreate(1, key -> { both.arriveAndAwaitAdvance(); both.arriveAndAwaitAdvance(); return "A"; })'
+      T2: both.arriveAndAwaitAdvance(); other.put(1, "B"); other.size(); both.arriveAndAwaitAdvance(); print("done")
+    prints: done
+  - about: One thread puts 1,100 keys, and removes all but the last one.
+    except: [python, go]
+    large: true
+    create: var map = new StripedMap<Integer, String>(5)
+    threads:
+      T: repeat(1100, i -> map.put(i - 550, "A")); print("" + map.size()); repeat(1099, i -> map.remove(i - 550)); print("" + map.size()); print("" + map.get(549))
+    prints: 1100 1 A
+  - about: One thread uses keys with the same hash code.
+    except: [python, go]
+    large: true
+    create: var map = new StripedMap<String, String>(3)
+    threads:
+      T: map.put("Aa", "A"); map.get("BB"); map.getOrCreate("BB", key -> "B"); map.size(); map.remove("Aa"); map.get("BB")
+  - about: T1 fails to create key 1. Then T2 creates it.
+    except: [python, go]
+    large: true
+    create: 'var map = new StripedMap<Integer, String>(2); var both = new Phaser(2); Runnable failing = () -> { try { map.getOrCreate(1, key -> { throw new IllegalStateException(); }); } catch (RuntimeException e) { print("failed"); } }'
+    threads:
+      T1: failing.run(); both.arriveAndAwaitAdvance()
+      T2: both.arriveAndAwaitAdvance(); print("" + map.size()); print(map.getOrCreate(1, key -> "B")); print("" + map.size())
+    prints: failed 0 B 1

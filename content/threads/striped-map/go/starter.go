@@ -15,7 +15,8 @@ func (m *StripedMap) Get(key int) (string, bool) {
 // Put adds the value, or replaces the old one.
 func (m *StripedMap) Put(key int, value string) {}
 
-// GetOrCreate returns the value. If there is none, it adds what create returns.
+// GetOrCreate returns the value. If there is none, it adds what create returns. If create panics,
+// the caller gets the panic, and the map stays as it was.
 func (m *StripedMap) GetOrCreate(key int, create func() string) string {
 	return ""
 }

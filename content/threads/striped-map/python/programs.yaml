@@ -37,3 +37,28 @@ programs:
     threads:
       T1: map.remove(3); map.put(2, "B")
       T2: map.size()
+  - about: One thread puts 260 keys, and removes all but the last one.
+    large: true
+    create: map = StripedMap(5)
+    threads:
+      T: 'repeat(260, lambda i: map.put(i - 130, "A")); print(map.size()); repeat(259, lambda i: map.remove(i - 130)); print(map.size()); print(map.get(129))'
+    prints: 260 1 A
+  - about: One thread uses keys with the same hash code, and a key that is a string.
+    large: true
+    create: map = StripedMap(3)
+    threads:
+      T: 'map.put(-1, "A"); map.get(-2); map.get_or_create(-2, lambda key: 0); map.put("C", "C"); map.size(); map.remove(-1); map.get(-2); map.get("C")'
+  - about: T1 fails to create key 1. Then T2 creates it.
+    large: true
+    create: |
+      map = StripedMap(2)
+      both = Meeting(2)
+      def failing():
+          try:
+              map.get_or_create(1, lambda key: fail())
+          except Exception:
+              print("failed")
+    threads:
+      T1: failing(); both.wait()
+      T2: 'both.wait(); print(map.size()); print(map.get_or_create(1, lambda key: "B")); print(map.size())'
+    prints: failed 0 B 1

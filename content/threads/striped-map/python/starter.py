@@ -11,7 +11,10 @@ class StripedMap:
         """Adds the value, or replaces the old one."""
 
     def get_or_create(self, key, create):
-        """Returns the value. If there is none, adds what create(key) returns."""
+        """Returns the value. If there is none, adds what create(key) returns.
+
+        If create raises an exception, the caller gets it, and the map stays as it was.
+        """
 
     def remove(self, key) -> None:
         pass

@@ -16,7 +16,7 @@ func NewStripedMap(stripes int) *StripedMap {
 }
 
 func (m *StripedMap) use(key int, use func(map[int]string)) {
-	stripe := m.stripes[key*key%len(m.stripes)]
+	stripe := m.stripes[(key%len(m.stripes)+len(m.stripes))%len(m.stripes)]
 	values := <-stripe
 	defer func() { stripe <- values }()
 	use(values)

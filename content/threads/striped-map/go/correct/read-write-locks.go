@@ -21,10 +21,11 @@ func NewStripedMap(stripes int) *StripedMap {
 }
 
 func (m *StripedMap) of(key int) *stripe {
-	if key < 0 {
-		key = -key
+	number := key % len(m.stripes)
+	if number < 0 {
+		number = -number
 	}
-	return &m.stripes[key%len(m.stripes)]
+	return &m.stripes[number]
 }
 
 func (m *StripedMap) Get(key int) (value string, ok bool) {
