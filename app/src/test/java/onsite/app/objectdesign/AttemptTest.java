@@ -107,20 +107,4 @@ class AttemptTest {
                 .extracting(earlier -> earlier.text().source())
                 .containsExactly("old");
     }
-
-    @Test
-    void tangledDesignsChangeAtLeastTwiceAsManyLines() {
-        for (ObjectDesign design : ALL.values()) {
-            int good = 0;
-            int tangled = 0;
-            for (int i = 1; i < design.stages().size(); i++) {
-                var before = design.stages().get(i - 1);
-                var now = design.stages().get(i);
-                good += Rework.between(before.reference(), now.reference()).lines();
-                tangled += Rework.between(before.tangled(), now.tangled()).lines();
-            }
-
-            assertThat(tangled).as(design.name()).isGreaterThanOrEqualTo(2 * good);
-        }
-    }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public record StageGrader(
         ObjectDesign design, DesignStage stage, StageCheck check, Supplier<Workshop> workshop)
         implements Grader {
     private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*.*?\\*/", Pattern.DOTALL);
+    private static final Pattern NAME = Pattern.compile("\\b[A-Za-z_]\\w*");
 
     private static final Logger log = LoggerFactory.getLogger(StageGrader.class);
 
@@ -91,12 +93,16 @@ public record StageGrader(
                 && code(submission.files()).equals(code(design.stages().getFirst().tangled()));
     }
 
-    /// All code without comments and spaces.
+    /// All code without comments and spaces, and with a number for each name: other names don't
+    /// make another structure.
     private String code(Map<String, String> files) {
         var own = new TreeMap<>(files);
         own.keySet().removeAll(stage.given().keySet());
-        return COMMENT.matcher(String.join("\n", own.values()))
-                .replaceAll("")
+        String code = COMMENT.matcher(String.join("\n", own.values())).replaceAll("");
+        var numbers = new HashMap<String, String>();
+        return NAME.matcher(code)
+                .replaceAll(
+                        name -> numbers.computeIfAbsent(name.group(), _ -> "#" + numbers.size()))
                 .replaceAll("\\s", "");
     }
 
@@ -112,10 +118,10 @@ public record StageGrader(
                                 "",
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.of(json("Nothing has changed yet")),
+                                Optional.of(json("The structure hasn't changed yet")),
                                 Optional.empty(),
-                                "This is the code that you started with. It works, so restructure"
-                                        + " it, and keep every scenario passing.",
+                                "This has the same structure as the code that you started with."
+                                        + " Restructure it, and keep every scenario passing.",
                                 Optional.empty())),
                 List.of(),
                 List.of(),

@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.exercise.Progress;
+import onsite.exercise.Scope;
 import onsite.exercise.Slug;
+import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.objects.DesignStage.Wrong;
 import onsite.workshop.Workplace;
@@ -162,6 +164,25 @@ class ObjectDesignsTest {
         files.replaceAll((_, text) -> "package com.example.lot;\n" + text);
 
         assertThat(run(stage, files)).matches(StageResult::isPassed);
+    }
+
+    @Test
+    void aRefactoringNeedsMoreThanCommentsAndOtherNames() throws Exception {
+        ObjectDesign rates = design("parcel-rates");
+        DesignStage stage = rates.stages().getFirst();
+        var renamed = new TreeMap<>(stage.tangled());
+        renamed.replaceAll(
+                (_, text) -> "// Tidied up.\n" + text.replaceAll("\\bservice\\b", "way"));
+        assertThat(String.join("", renamed.values())).contains("way == Service.LOCKER");
+        var grader = new StageGrader(rates, stage, CHECK, () -> workshop);
+
+        for (var files : List.of(stage.tangled(), renamed)) {
+            var submission = new Submission(rates.slug(), Language.JAVA, files);
+
+            assertThat(grader.grade(submission, new Scope.All(), Progress.NONE).failure())
+                    .hasValueSatisfying(
+                            failure -> assertThat(failure.message()).contains("same structure"));
+        }
     }
 
     @Test

@@ -47,6 +47,7 @@ class FairReviewTest {
     /// - PricingService: the price is a `double`, although it's always a whole number today.
     /// - Driver, Dispatcher: one assigns a field of the other, and a field has the type
     ///   `DriverRepositoryImpl`, while the next one has an interface.
+    /// - CardTable: all its fields are static.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -57,6 +58,8 @@ class FairReviewTest {
                     states              | vending-machine   | 4 | VendingMachine.java:8 ENCAPSULATION
                     modern              | library           | 4 | PublicLibrary.java:83 OPEN_CLOSED
                     services            | ride-sharing      | 2 | Driver.java:3 ENCAPSULATION, PricingService.java:10 EXACT_MONEY, Dispatcher.java:5 DEPENDENCY_INVERSION
+                    static-fields       | deck-of-cards     | 1 | CardTable.java:7 STATIC_STATE
+                    copied-parameter    | vending-machine   | 1 | ''
                     """)
     void differentCandidatesGetFairReviews(
             String candidate, String design, int stage, String expected) throws IOException {
