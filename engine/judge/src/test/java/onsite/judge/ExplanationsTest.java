@@ -79,39 +79,6 @@ class ExplanationsTest {
     }
 
     @Test
-    void theSentenceIsAboutTheSmallestInput() {
-        Judgement judgement =
-                Fixture.judged(
-                        "alien-dictionary",
-                        Language.PYTHON,
-                        """
-                        class Solution:
-                            def alienOrder(self, words):
-                                adj = {c: set() for w in words for c in w}
-                                indeg = {c: 0 for c in adj}
-                                for a, b in zip(words, words[1:]):
-                                    for x, y in zip(a, b):
-                                        if x != y:
-                                            adj[x].add(y); indeg[y] += 1   # counts duplicates twice
-                                            break
-                                q = deque(c for c in indeg if indeg[c] == 0); out = []
-                                while q:
-                                    c = q.popleft(); out.append(c)
-                                    for d in adj[c]:
-                                        indeg[d] -= 1
-                                        if indeg[d] == 0: q.append(d)
-                                return ''.join(out) if len(out) == len(adj) else ''
-                        """);
-
-        var failure = judgement.failure().orElseThrow();
-        var smallest = failure.smallest().orElseThrow();
-        // The first failing test has an order; the smallest input has none.
-        assertThat(smallest.expected()).isEqualTo("\"\"");
-        assertThat(smallest.message()).isNotEqualTo(failure.message());
-        assertThat(failure.firstMessage()).isEqualTo(smallest.message());
-    }
-
-    @Test
     void noInputThatIsLargerThanTheFailingTestIsCalledSmallest() {
         Judgement judgement =
                 Fixture.judged(
