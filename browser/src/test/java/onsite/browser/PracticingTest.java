@@ -19,9 +19,11 @@ final class PracticingTest {
             String question = page.locator(".card-face .prose").first().innerText();
             page.keyboard().press("Space");
             assertThat(page.locator(".grades button")).hasCount(4);
+            page.waitForLoadState(); // keys work once the new page has its script
             page.keyboard().press("3");
             assertThat(page.locator(".section-head .muted").first()).containsText("1 of");
 
+            page.waitForLoadState();
             page.keyboard().press("u");
 
             assertThat(page.locator(".card-face .prose").first()).hasText(question);
