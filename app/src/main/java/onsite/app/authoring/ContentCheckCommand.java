@@ -93,12 +93,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
                     named.isEmpty() || !others.isEmpty() ? others(others, shared) : List.of();
             Map<ExerciseId, String> badPages = badPages(folders, checks);
             Tally all = new Tally(0, named.isEmpty() ? showGuide() : 0);
-            if (!folders.isEmpty()) {
-                all = all.plus(problems(folders, shared, badPages));
-            }
-            for (ExerciseCheck check : checks) {
-                all = all.plus(checked(check, badPages));
-            }
+            all = all.plus(checkAll(folders, checks, shared, badPages));
             surroundings
                     .terminal()
                     .out()
@@ -153,27 +148,28 @@ public final class ContentCheckCommand implements Callable<Integer> {
                 });
     }
 
-    private Tally checked(ExerciseCheck check, Map<ExerciseId, String> badPages)
+    private Checked checked(
+            ExerciseCheck check, Map<ExerciseId, String> badPages, ProgressLine progress)
             throws InterruptedException {
         Found found = new Found(List.of(), List.of());
         Optional<ExerciseId> exercise = exercise(check);
         if (!pagesOnly || exercise.isEmpty()) {
-            try (var progress = new ProgressLine(surroundings.terminal())) {
-                progress.detail(check.name());
-                found = check.run().check();
-            }
+            progress.detail(check.name());
+            found = check.run().check();
         }
-        Checked checked =
-                new Checked(found.complaints(), List.of(), found.facts(), Optional.empty())
-                        .withPage(exercise.map(badPages::get));
-        show(check.name(), checked);
-        return checked.complaints().isEmpty() ? new Tally(1, 0) : new Tally(0, 1);
+        return new Checked(found.complaints(), List.of(), found.facts(), Optional.empty())
+                .withPage(exercise.map(badPages::get));
     }
 
-    private Tally problems(
-            List<Path> folders, SharedWorkshop shared, Map<ExerciseId, String> badPages)
+    /// Checks on all cores, and shows the results in order.
+    private Tally checkAll(
+            List<Path> folders,
+            List<ExerciseCheck> others,
+            SharedWorkshop shared,
+            Map<ExerciseId, String> badPages)
             throws InterruptedException {
         int failed = 0;
+        var names = new ArrayList<String>();
         var mutants = new ArrayList<MutationReport>();
         try (var progress = new ProgressLine(surroundings.terminal());
                 var checkers =
@@ -181,12 +177,17 @@ public final class ContentCheckCommand implements Callable<Integer> {
             var checks = new ArrayList<Future<Checked>>();
             for (Path folder : folders) {
                 Optional<String> page = problem(folder).map(badPages::get);
+                names.add(String.valueOf(folder.getFileName()));
                 checks.add(checkers.submit(() -> checked(shared, folder, progress).withPage(page)));
             }
-            for (int i = 0; i < folders.size(); i++) {
+            for (ExerciseCheck other : others) {
+                names.add(other.name());
+                checks.add(checkers.submit(() -> checked(other, badPages, progress)));
+            }
+            for (int i = 0; i < checks.size(); i++) {
                 Checked checked = checks.get(i).get();
                 progress.erase();
-                show(String.valueOf(folders.get(i).getFileName()), checked);
+                show(names.get(i), checked);
                 failed += checked.complaints().isEmpty() ? 0 : 1;
                 checked.mutants().ifPresent(mutants::add);
             }
@@ -196,7 +197,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
         if (!mutants.isEmpty()) {
             surroundings.terminal().out().println(summary(mutants));
         }
-        return new Tally(folders.size() - failed, failed);
+        return new Tally(names.size() - failed, failed);
     }
 
     private static String summary(List<MutationReport> reports) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -71,7 +72,15 @@ public final class Submissions implements AutoCloseable {
                         Thread.ofPlatform()
                                 .daemon()
                                 .name("preparing")
-                                .start(() -> grader.prepare(language)));
+                                .start(() -> prepare(grader, language)));
+    }
+
+    private static void prepare(Grader grader, Language language) {
+        try {
+            grader.prepare(language);
+        } catch (RejectedExecutionException e) {
+            // Onsite is shutting down, so no verdict will follow.
+        }
     }
 
     /// Stores the submission and starts to judge it.

@@ -81,7 +81,7 @@ class ContentCommandTest {
                         + Files.readString(kata.resolve("correct/reference.java")));
 
         assertThat(run(content, "content", "check", "hit-counter").out())
-                .contains("✗ kata:hit-counter", "2 programs, 1 correct version, 1 broken version")
+                .contains("✗ kata:hit-counter", "13 programs, 1 correct version, 1 broken version")
                 .contains("it has 1 broken version: write at least 5")
                 .contains("nothing-wrong.java: it's broken, but no program finds out")
                 .doesNotContain("reference.java: ", "statement.md: ");
