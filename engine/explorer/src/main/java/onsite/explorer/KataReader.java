@@ -117,7 +117,8 @@ final class KataReader {
                             correct,
                             broken,
                             List.of());
-            return Optional.of(java.with(translations(java, kata.programs, path, folder, diagnostics)));
+            return Optional.of(
+                    java.with(translations(java, kata.programs, path, folder, diagnostics)));
         } catch (UnreadableException e) {
             diagnostics.add(path, e);
             return Optional.empty();
@@ -136,7 +137,11 @@ final class KataReader {
     }
 
     private static List<Kata> translations(
-            Kata java, List<ProgramEntry> entries, Path path, Folder folder, Diagnostics diagnostics)
+            Kata java,
+            List<ProgramEntry> entries,
+            Path path,
+            Folder folder,
+            Diagnostics diagnostics)
             throws UnreadableException {
         var translations = new ArrayList<Kata>();
         for (Language language : List.of(Language.PYTHON, Language.GO)) {

@@ -88,8 +88,7 @@ final class ProgramSource {
                 calls.add(new ArrayList<>());
             }
             int setup = setups.indexOf(program.create());
-            source.append(
-                    PROGRAM.formatted(i, setup, threads(program, calls.get(setup))));
+            source.append(PROGRAM.formatted(i, setup, threads(program, calls.get(setup))));
         }
         for (int i = 0; i < setups.size(); i++) {
             String all =
@@ -104,13 +103,14 @@ final class ProgramSource {
     /// @param known calls of the program's setup; gets those that are new
     private static String threads(Kata.Program program, List<String> known) {
         var source = new StringBuilder();
-        program.inOrder().forEach((name, calls) -> {
-            String picked =
-                    calls.stream()
-                            .map(call -> "calls.get(" + indexAdding(known, call) + ")")
-                            .collect(Collectors.joining(", "));
-            source.append("threads.put(" + literal(name) + ", List.of(" + picked + "));\n");
-        });
+        program.inOrder()
+                .forEach((name, calls) -> {
+                    String picked =
+                            calls.stream()
+                                    .map(call -> "calls.get(" + indexAdding(known, call) + ")")
+                                    .collect(Collectors.joining(", "));
+                    source.append("threads.put(" + literal(name) + ", List.of(" + picked + "));\n");
+                });
         return source.toString();
     }
 

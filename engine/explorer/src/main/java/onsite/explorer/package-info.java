@@ -9,9 +9,9 @@
 /// token that comes back too late.
 ///
 /// What runs in the sandbox is in [onsite.explorer.inside] for Java, and in the resource folders
-/// `go` and `python`. [PythonKata] and [GoKata] translate the programs of a kata. `weaver.py`
-/// lists the modules of Python's standard library that a class may import, and `standins.py`
-/// replaces those that depend on threads or time.
+/// `go` and `python`. [PythonKata] and [GoKata] translate the programs of a kata. `weaver.py` lists
+/// the modules of Python's standard library that a class may import, and `standins.py` replaces
+/// those that depend on threads or time.
 @NullMarked
 package onsite.explorer;
 

@@ -1,10 +1,12 @@
 package onsite.explorer.inside;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +110,7 @@ final class Execution {
                 streak = 0;
                 last = next;
             }
+            next.turn = switches;
             running = next;
             next.run();
             running = null;
@@ -120,7 +123,7 @@ final class Execution {
 
     /// The program repeats a call, so it's no wonder that its thread does the same again.
     void nextRound() {
-        stepsMax = steps + Limits.STEPS;
+        stepsMax = ++steps + Limits.STEPS;
         advances();
     }
 
@@ -161,7 +164,15 @@ final class Execution {
         if (ready.isEmpty()) {
             return null;
         }
-        return oneOf(timePassesEarly() ? takeHurried() : ready);
+        if (timePassesEarly()) {
+            return oneOf(takeHurried());
+        }
+        if (last == null || !last.resting) {
+            return oneOf(ready);
+        }
+        // Threads take turns here. With a free choice, two that spin could starve a third.
+        ready.sort(Comparator.comparingInt(worker -> worker.turn));
+        return ready.get(search.choose(ready.size(), false));
     }
 
     private Worker oneOf(List<Worker> ready) {
@@ -233,8 +244,28 @@ final class Execution {
         return true;
     }
 
+    /// Threads that repeat themselves may only be waiting for the program, so its next pause ends.
+    ///
+    /// @return whether there was one
+    private boolean endPause() {
+        OptionalLong deadline =
+                workers.stream()
+                        .filter(worker -> worker.pausing && worker.waitsForTime())
+                        .mapToLong(worker -> worker.deadline)
+                        .min();
+        if (deadline.isPresent()) {
+            wakeUntil(deadline.getAsLong());
+            progress.advances(steps);
+        }
+        return deadline.isPresent();
+    }
+
     private void wakeNext() {
-        nanos = Math.max(nanos, nextDeadline());
+        wakeUntil(nextDeadline());
+    }
+
+    private void wakeUntil(long time) {
+        nanos = Math.max(nanos, time);
         changes++;
         for (Worker worker : workers) {
             if (worker.deadline <= nanos && !worker.canRun()) {
@@ -305,7 +336,7 @@ final class Execution {
 
     private void step(Worker me) {
         steps++;
-        repeated |= progress.repeats(steps);
+        repeated |= progress.repeats(steps) && !endPause();
         if (overran() || repeated) {
             waitUntil(me, () -> false);
         }
@@ -316,7 +347,8 @@ final class Execution {
         } else if (++me.idle > IDLE_MAX) {
             rest(me);
         }
-        if (++streak > streakMax) {
+        // Others can often do nothing as long as it holds a lock, so it gets time to unlock.
+        if (++streak > streakMax && (streak > 2 * streakMax || Locks.heldBy(me).isEmpty())) {
             streak = 0;
             // With equal turns, threads could hold each other's locks at every end of a turn.
             streakMax = STREAK_MAX / 2 + turns.nextInt(STREAK_MAX);

@@ -83,12 +83,14 @@ final class Exploration {
     private void exploreLevel(int runsMax) {
         int last = runs + runsMax;
         int more = Limits.MORE_STEPS;
+        int steps = 0;
         do {
             Program.Run run = run(search, contention, null);
             while (contention.grew()) {
                 search.restart();
                 run = run(search, contention, null);
             }
+            steps += run.execution().steps;
             more -= shortest == null ? 0 : run.execution().steps;
             var found =
                     new Candidate(
@@ -103,7 +105,7 @@ final class Exploration {
             } else if (run.execution().race != null && found.isShorterThan(race)) {
                 race = found.kept();
             }
-        } while (runs < last && more > 0 && search.advance());
+        } while (runs < last && more > 0 && steps <= Limits.SEARCH_STEPS && search.advance());
     }
 
     private Program.Run run(Search choices, Contention contention, @Nullable Trace trace) {

@@ -23,6 +23,7 @@ public final class Limits {
     static final int PICKED_RUNS = of("pickedRuns");
     static final int LARGE_RUNS = of("largeRuns");
     static final int MORE_RUNS = of("moreRuns");
+    static final int SEARCH_STEPS = of("searchSteps");
     static final int MORE_STEPS = of("moreSteps");
 
     private Limits() {}

@@ -159,7 +159,8 @@ public final class Main {
             Function<Exploration, Optional<Finding>> search =
                     program -> {
                         int left = Limits.ALL_RUNS - runs(programs);
-                        return program.explore(level, Math.max(Limits.RUNS_MIN, left / searches[0]--));
+                        return program.explore(
+                                level, Math.max(Limits.RUNS_MIN, left / searches[0]--));
                     };
             // A wrong result explains more than a data race, so it gets a chance first.
             if (finds(programs, search) || level > 0 && finds(programs, Exploration::race)) {

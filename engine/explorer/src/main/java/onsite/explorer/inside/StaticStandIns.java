@@ -191,10 +191,17 @@ public final class StaticStandIns {
 
     /// Lets time pass in a program. Everything that can happen before happens first.
     public static void pause(long millis) {
+        Worker me = Execution.current.running;
+        if (me == null) {
+            return;
+        }
+        me.pausing = true;
         try {
             sleep(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            me.pausing = false;
         }
     }
 

@@ -38,6 +38,12 @@ final class Worker {
 
     boolean timedOut;
 
+    /// Whether it's in a `pause` of the program.
+    boolean pausing;
+
+    /// When it ran last, in switches between threads.
+    int turn;
+
     /// Whether another thread has interrupted it since it began to wait with a timeout.
     boolean interrupted;
 

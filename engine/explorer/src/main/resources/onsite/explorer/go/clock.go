@@ -75,6 +75,13 @@ func onsiteSleep(d time.Duration) {
 		return
 	}
 	x.tell(event{what: "sleeps"})
+	me := x.me
+	idle := me.idleSince == x.versions+1
+	me.idleSince, me.slept = 0, true
+	if version := x.version; idle { // waking up is of no use until something changes
+		x.block(func() bool { return x.version != version }, "loop", nil, 0)
+		return
+	}
 	x.sleep(d, "sleep")
 }
 

@@ -43,6 +43,8 @@ type worker struct {
 	loops        map[int]*loop
 	clock        clock
 	readsTime    bool
+	slept        bool // in this round of a loop
+	idleSince    int  // 1 + the number of versions when its loop last found nothing new
 	lastActivity int
 	done         []*onsiteWaitGroup
 	panics       int            // in progress
@@ -328,7 +330,7 @@ func (x *execution) timePasses() bool {
 	if next == 0 {
 		return false
 	}
-	if !x.isPausing() { // a pause ends by itself, however often others wake up before
+	if x.nextPauseEnd() == 0 { // a pause ends by itself, however often others wake up before
 		x.timeJumps++
 	}
 	if x.timeJumps > limitJumps || x.timeJumps > limitJumpsAfterwards && x.callsAreOver() {
@@ -339,13 +341,15 @@ func (x *execution) timePasses() bool {
 	return true
 }
 
-func (x *execution) isPausing() bool {
+// nextPauseEnd returns 0 if the program doesn't pause.
+func (x *execution) nextPauseEnd() int64 {
+	next := int64(0)
 	for _, each := range x.workers {
-		if !each.finished && each.action == "pause" {
-			return true
+		if each.action == "pause" && each.wakesAt > x.now && (next == 0 || each.wakesAt < next) {
+			next = each.wakesAt
 		}
 	}
-	return false
+	return next
 }
 
 func (x *execution) passTime(next int64) {

@@ -12,9 +12,8 @@ import (
 )
 
 const (
-	totalStepsMax = 500_000
-	memoryBytes   = 96 << 20
-	stackBytes    = 16 << 20
+	memoryBytes = 96 << 20
+	stackBytes  = 16 << 20
 )
 
 var printing = unsafe.Pointer(new(int))
@@ -129,7 +128,7 @@ func (e *exploration) shortest(deviations, runsMax int, delays bool) (*kept, boo
 		if !e.search.advance() {
 			return shortest, true
 		}
-		if e.runs >= last || steps > totalStepsMax {
+		if e.runs >= last || steps > limitSearchSteps {
 			return shortest, false
 		}
 	}

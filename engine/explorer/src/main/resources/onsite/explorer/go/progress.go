@@ -32,6 +32,11 @@ func (x *execution) acts(value func() string) {
 		x.lastNew = x.activities
 	}
 	if x.activities > x.lastNew+repeatedMax && !x.me.creates {
+		if end := x.nextPauseEnd(); end != 0 { // they may only be waiting for the program
+			x.passTime(end)
+			x.advances()
+			return
+		}
 		x.isEndless = true
 		x.goOn(x.me, false)
 	}
@@ -69,7 +74,9 @@ func onsiteLoop(id, line int, variables ...any) {
 	}
 	before := me.loops[id]
 	if before != nil && same(before.variables, variables) {
-		if before.version == x.version {
+		if before.version == x.version && me.slept && !me.readsTime {
+			me.idleSince = x.versions + 1 // it waits where it sleeps, because it may hold a lock here
+		} else if before.version == x.version {
 			version := x.version
 			end := int64(0)
 			if me.readsTime {
@@ -80,7 +87,7 @@ func onsiteLoop(id, line int, variables ...any) {
 			x.goOn(me, true)
 		}
 	}
-	me.readsTime = false
+	me.readsTime, me.slept = false, false
 	me.loops[id] = &loop{x.version, variables}
 }
 

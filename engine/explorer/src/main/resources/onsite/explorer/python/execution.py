@@ -78,6 +78,8 @@ class Worker:
         self.loops = {}
         self.unknown_calls = 0  # any of them may have changed something
         self.looked_at_clock = False
+        self.slept = False  # in this round of a loop
+        self.idle_since = None  # the number of versions when its loop last found nothing new
         self.ticks = 0
         self.cancelled = False
 
@@ -118,6 +120,7 @@ class Execution:
         self.dead = False
         self.unsupported = None
         self.now = 0
+        self.pause_ends = []
         self.steps = 0
         self.steps_max = limits.STEPS
         self.switches = 0
@@ -126,6 +129,7 @@ class Execution:
         self.random = None
         self.names = {}
         self.numbers = 0
+        self.identities = {}
         self.progress = Progress()
         self.livelocked = []  # the threads that keep each other busy
         self.blocked = None  # the task that stops the event loop
@@ -138,6 +142,10 @@ class Execution:
     def next_number(self):
         self.numbers += 1
         return self.numbers
+
+    def identity(self, thing):
+        """Stands in for id(), which would differ when a run is repeated."""
+        return self.identities.setdefault(id(thing), (len(self.identities) + 1, thing))[0]
 
     # Threads
 
@@ -256,6 +264,12 @@ class Execution:
             return True
         if seconds == 0:
             return False
+        if seconds is not None and action not in ("pause", "loop"):
+            idle, me.idle_since, me.slept = me.idle_since == self.versions, None, True
+            if idle:  # waking up is of no use until something changes
+                version = self.version
+                self.wait(lambda: until() or self.version != version, "loop")
+                return until()
         end = None if seconds is None else self.now + max(0, seconds)
         me.until = until if end is None else lambda: until() or self.now >= end
         me.wakes_at, me.action, me.target = end, action, target
@@ -373,21 +387,33 @@ class Execution:
         if me is None:
             return
         self.step()
-        self.livelocked = self.progress.livelocked()
-        if self.livelocked:
-            self.stop()
+        self.stop_if_livelocked()
         me.line = line
         before = me.loops.get(line)
         now = dict(variables)
         if before and before[1] == me.unknown_calls and same(before[2], now):
-            if before[0] == self.version:
+            if before[0] == self.version and me.slept and me.locks:
+                # It has to wait where it lets go of its lock.
+                me.idle_since = None if me.looked_at_clock else self.versions
+            elif before[0] == self.version:
                 version = self.version
                 tick = self.tick() if me.looked_at_clock else None
                 self.wait(lambda: self.version != version, "loop", None, tick)
             else:
                 self._go_on(me, yields=True)
-        me.looked_at_clock = False
+        me.looked_at_clock = me.slept = False
         me.loops[line] = (self.version, me.unknown_calls, now)
+
+    def stop_if_livelocked(self):
+        """Threads that repeat themselves may only be waiting for the program to end a pause."""
+        busy = self.progress.livelocked()
+        end = min((each for each in self.pause_ends if each > self.now), default=0) if busy else 0
+        if end:
+            self.now = end
+            self.progress.advances(self.steps)
+        elif busy:
+            self.livelocked = busy
+            self.stop()
 
     # What people see
 

@@ -20,7 +20,6 @@ from sequences import Sequences, step
 WALKS_FROM = 30
 """After so many runs, every other one is a random walk."""
 
-STEPS_MAX = 300_000
 INTERRUPT = "interrupt("
 
 
@@ -61,7 +60,7 @@ class Exploration:
                 self._search.restart()
                 self._walk.restart()
                 continue
-            if self.runs >= last or steps > STEPS_MAX or not search.advance():
+            if self.runs >= last or steps > limits.SEARCH_STEPS or not search.advance():
                 break
         return shortest and self._diagnosis.explain(self._run(*shortest[1:], traced=True))
 

@@ -170,6 +170,7 @@ def _functions(run):
         if run.me is not None:
             run.me.line = 0
         run.tell(f"pauses for {milliseconds} ms")
+        run.pause_ends.append(run.now + milliseconds / 1000)
         run.wait(lambda: False, "pause", None, milliseconds / 1000)
 
     def repeat(times, call):

@@ -326,9 +326,7 @@ class TaskExecution(Execution):
             return
         self.step()
         me.line = line
-        self.livelocked = self.progress.livelocked()
-        if self.livelocked:
-            self.stop()
+        self.stop_if_livelocked()
         now = (self.version, dict(variables), self.called)
         before = me.loops.get(line)
         if before and before[0] == now[0] and execution.same(before[1], now[1]):
@@ -527,6 +525,7 @@ def _functions(run):
     async def pause(milliseconds):
         run.me.line = 0
         run.tell(f"pauses for {milliseconds} ms")
+        run.pause_ends.append(run.now + milliseconds / 1000)
         await run.arrival("pause", seconds=milliseconds / 1000)
 
     async def repeat(times, call):

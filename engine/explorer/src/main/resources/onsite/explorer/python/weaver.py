@@ -125,6 +125,7 @@ def _refusing(name):
 _BUILTINS = dict(
     vars(builtins),
     __import__=_import,
+    id=lambda thing: execution.current.identity(thing),
     print=lambda *_, **__: None,
     **{name: _refusing(name) for name in ("open", "input", "exec", "eval")},
 )

@@ -2,6 +2,7 @@
 
 import types
 from collections import deque
+from itertools import islice
 
 from execution import SUBMISSION
 
@@ -27,10 +28,11 @@ def shown(value):
 
 
 def _parts(container):
+    most = _LENGTH_MAX // len(", ")  # the rest would be cut off anyway
     if isinstance(container, dict):
-        parts = [f"{shown(key)}: {shown(value)}" for key, value in container.items()]
+        parts = [f"{shown(key)}: {shown(value)}" for key, value in islice(container.items(), most)]
         return "{" + ", ".join(parts) + "}"
-    parts = ", ".join(map(shown, container))
+    parts = ", ".join(map(shown, islice(container, most)))
     if isinstance(container, tuple):
         return f"({parts},)" if len(container) == 1 else f"({parts})"
     return f"{{{parts}}}" if isinstance(container, set) and container else f"[{parts}]"
