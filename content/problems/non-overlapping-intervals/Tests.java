@@ -54,10 +54,7 @@ public final class Tests implements TestSuite {
                 given(ints(-BOUND, BOUND), ints(-BOUND, 0), ints(0, BOUND)));
         suite.edge(
                 "large ends that differ by 1",
-                given(
-                        ints(-BOUND, BOUND - 1),
-                        ints(BOUND - 3, BOUND - 2),
-                        ints(BOUND - 2, BOUND)));
+                given(ints(-BOUND, BOUND - 1), ints(BOUND - 3, BOUND - 2), ints(BOUND - 2, BOUND)));
         suite.random("short intervals", 50, r -> intervals(r, r.between(1, 10), 20, 4));
         suite.random("long intervals", 40, r -> intervals(r, r.between(2, 12), 20, 12));
         suite.random(

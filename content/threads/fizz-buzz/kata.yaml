@@ -111,7 +111,6 @@ programs:
     prints: 999989 fizzbuzz 999991 999992 fizz 999994 buzz fizz 999997 999998 fizz buzz
   - about: Number waits, and the others start 12 seconds late.
     large: true
-    except: [go]
     create: var game = new FizzBuzz(10, 11)
     threads:
       Fizz: repeat(96, i -> pause(125)); game.fizz(() -> print("fizz"))
@@ -121,7 +120,6 @@ programs:
     prints: buzz 11
   - about: Fizz waits, and the others start 12 seconds late.
     large: true
-    except: [go]
     create: var game = new FizzBuzz(5, 6)
     threads:
       Fizz: game.fizz(() -> print("fizz"))
@@ -131,7 +129,6 @@ programs:
     prints: buzz fizz
   - about: Buzz waits, and the others start 12 seconds late.
     large: true
-    except: [go]
     create: var game = new FizzBuzz(4, 5)
     threads:
       Fizz: repeat(96, i -> pause(125)); game.fizz(() -> print("fizz"))
@@ -141,7 +138,6 @@ programs:
     prints: 4 buzz
   - about: Both waits, and the others start 12 seconds late.
     large: true
-    except: [go]
     create: var game = new FizzBuzz(14, 15)
     threads:
       Fizz: repeat(96, i -> pause(125)); game.fizz(() -> print("fizz"))

@@ -27,7 +27,6 @@ programs:
     threads:
       T: bank.transfer(0, 1, 60); bank.transfer(1, 2, 100); bank.transfer(2, 0, 101); bank.transfer(1, 1, 50); bank.transfer(2, 2, 150); bank.balance(0); bank.balance(1); bank.balance(2)
   - about: Three threads move money in a cycle, from account 0 to 1, from 1 to 2, and from 2 to 0.
-    except: [java, python]
     create: var bank = new Bank(3, 100)
     threads:
       T1: bank.transfer(0, 1, 10)

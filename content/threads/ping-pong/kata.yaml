@@ -48,7 +48,6 @@ programs:
     prints: (ping pong ){1000}(ping pong ){99}ping pong
   - about: A starts 12 seconds late.
     large: true
-    except: [go]
     create: var game = new PingPong(2)
     threads:
       B: game.pong(() -> print("pong"))
@@ -56,7 +55,6 @@ programs:
     prints: ping pong ping pong
   - about: B starts 12 seconds late.
     large: true
-    except: [go]
     create: var game = new PingPong(2)
     threads:
       A: game.ping(() -> print("ping"))
@@ -64,7 +62,6 @@ programs:
     prints: ping pong ping pong
   - about: Each word takes a while to print.
     large: true
-    except: [go]
     create: var game = new PingPong(5)
     threads:
       A: 'game.ping(() -> { pause(20); print("ping"); })'

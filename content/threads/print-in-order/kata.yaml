@@ -15,7 +15,6 @@ programs:
     prints: first second third
   - about: T2 waits, and the others start 12 seconds late.
     large: true
-    except: [go]
     create: var steps = new Steps()
     threads:
       T1: repeat(96, i -> pause(125)); steps.first(() -> print("first"))
@@ -24,7 +23,6 @@ programs:
     prints: first second third
   - about: T3 waits, and the others start 12 seconds late.
     large: true
-    except: [go]
     create: var steps = new Steps()
     threads:
       T1: repeat(96, i -> pause(125)); steps.first(() -> print("first"))

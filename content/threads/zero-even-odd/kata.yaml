@@ -52,7 +52,6 @@ programs:
     prints: (0 \d*1 0 \d*2 0 \d*3 0 \d*4 0 \d*5 0 \d*6 0 \d*7 0 \d*8 0 \d*9 0 \d*0 ){110}0 1101 0 1102
   - about: Zero waits, and the others start 12 seconds late.
     large: true
-    except: [go]
     create: var numbers = new ZeroEvenOdd(3)
     threads:
       Zero: numbers.zero(n -> print("" + n))
@@ -61,7 +60,6 @@ programs:
     prints: 0 1 0 2 0 3
   - about: Odd waits, and the others start 12 seconds late.
     large: true
-    except: [go]
     create: var numbers = new ZeroEvenOdd(3)
     threads:
       Zero: repeat(96, i -> pause(125)); numbers.zero(n -> print("" + n))
@@ -70,7 +68,6 @@ programs:
     prints: 0 1 0 2 0 3
   - about: Even waits, and the others start 12 seconds late.
     large: true
-    except: [go]
     create: var numbers = new ZeroEvenOdd(3)
     threads:
       Zero: repeat(96, i -> pause(125)); numbers.zero(n -> print("" + n))

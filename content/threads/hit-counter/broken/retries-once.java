@@ -1,7 +1,9 @@
 // Retries only once. A thread that loses twice drops its hit.
 import java.util.concurrent.atomic.AtomicInteger;
+
 final class HitCounter {
     private final AtomicInteger count = new AtomicInteger();
+
     void hit() {
         int n = count.get();
         if (!count.compareAndSet(n, n + 1)) {
@@ -9,5 +11,8 @@ final class HitCounter {
             count.compareAndSet(n, n + 1);
         }
     }
-    int total() { return count.get(); }
+
+    int total() {
+        return count.get();
+    }
 }
