@@ -57,23 +57,6 @@ final class ProgramSource {
                 static void nextRound() {}
             """;
 
-    private static final String SETUP =
-            """
-            static List<Map.Entry<String, Callable<Object>>> setup%d() throws Exception {
-            %s;
-            return List.of(%s);
-            }
-            """;
-
-    private static final String PROGRAM =
-            """
-            static Map<String, List<Map.Entry<String, Callable<Object>>>> program%d() throws Exception {
-            var calls = setup%d();
-            var threads = new LinkedHashMap<String, List<Map.Entry<String, Callable<Object>>>>();
-            %sreturn threads;
-            }
-            """;
-
     private ProgramSource() {}
 
     /// Programs that create the same objects share their calls, because each lambda takes time to
@@ -88,16 +71,37 @@ final class ProgramSource {
                 calls.add(new ArrayList<>());
             }
             int setup = setups.indexOf(program.create());
-            source.append(PROGRAM.formatted(i, setup, threads(program, calls.get(setup))));
+            source.append(program(i, setup, threads(program, calls.get(setup))));
         }
         for (int i = 0; i < setups.size(); i++) {
             String all =
                     calls.get(i).stream()
                             .map(call -> "call(" + literal(call) + ", () -> " + call + ")")
                             .collect(Collectors.joining(",\n"));
-            source.append(SETUP.formatted(i, setups.get(i), all));
+            source.append(setup(i, setups.get(i), all));
         }
         return source.append("}\n").toString();
+    }
+
+    private static String setup(int number, String create, String calls) {
+        return """
+        static List<Map.Entry<String, Callable<Object>>> setup%d() throws Exception {
+        %s;
+        return List.of(%s);
+        }
+        """
+                .formatted(number, create, calls);
+    }
+
+    private static String program(int number, int setup, String threads) {
+        return """
+        static Map<String, List<Map.Entry<String, Callable<Object>>>> program%d() throws Exception {
+        var calls = setup%d();
+        var threads = new LinkedHashMap<String, List<Map.Entry<String, Callable<Object>>>>();
+        %sreturn threads;
+        }
+        """
+                .formatted(number, setup, threads);
     }
 
     /// @param known calls of the program's setup; gets those that are new
