@@ -139,6 +139,7 @@ final class Execution {
 
     /// A call returned, or a word was printed.
     void advances() {
+        streak = 0; // it's working, so no time may pass yet
         changed();
         progress.advances(steps);
     }
