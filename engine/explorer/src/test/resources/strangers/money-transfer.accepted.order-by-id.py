@@ -11,7 +11,7 @@ class Bank:
     def transfer(self, source, target, amount):
         a, b = self.accounts[source], self.accounts[target]
         with ExitStack() as stack:
-            for account in sorted({a, b}, key=id):
+            for account in sorted([a] if a is b else [a, b], key=id):
                 stack.enter_context(account.lock)
             if a.balance < amount:
                 return False
