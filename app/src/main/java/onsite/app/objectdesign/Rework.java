@@ -1,6 +1,7 @@
 package onsite.app.objectdesign;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,9 @@ import onsite.app.web.CodeDiff;
 public record Rework(List<File> files, int lines, int fresh) {
     /// Two alike lines may be chance.
     private static final int COPIED_MIN = 3;
+
+    /// Small classes with the same interface look alike, too.
+    private static final int CHANGED_COPY_MIN = 8;
 
     /// @param change `changed`, `new` or `deleted`
     public record File(String name, String change, CodeDiff diff) {}
@@ -37,7 +41,10 @@ public record Rework(List<File> files, int lines, int fresh) {
             if (diff.added() + diff.removed() > 0) {
                 String change = old.isEmpty() ? "new" : now.isEmpty() ? "deleted" : "changed";
                 files.add(new File(name, change, diff));
-                int copied = old.isEmpty() ? copied(before, now.orElse("")) : 0;
+                int copied = old.isEmpty() ? copied(before.values(), now.orElse("")) : 0;
+                if (old.isEmpty() && isChangedCopy(now.orElse(""), before, after)) {
+                    copied = diff.added();
+                }
                 lines += old.isEmpty() ? copied : diff.added() + diff.removed();
                 fresh += old.isEmpty() ? diff.added() - copied : 0;
             }
@@ -45,10 +52,21 @@ public record Rework(List<File> files, int lines, int fresh) {
         return new Rework(files, lines, fresh);
     }
 
+    /// Whether a new file has most of an old one that stays as it is. Then there are two versions
+    /// to maintain, and all of the new one is rework.
+    private static boolean isChangedCopy(
+            String text, Map<String, String> before, Map<String, String> after) {
+        return before.values().stream()
+                .filter(after::containsValue)
+                .anyMatch(old ->
+                        copied(List.of(old), text)
+                                >= Math.max(CHANGED_COPY_MIN, telling(old).size() / 2));
+    }
+
     /// How many lines of a new file come from existing ones, at least three in a row. Imports and
     /// brackets don't count.
-    private static int copied(Map<String, String> before, String text) {
-        List<List<String>> old = before.values().stream().map(Rework::telling).toList();
+    private static int copied(Collection<String> before, String text) {
+        List<List<String>> old = before.stream().map(Rework::telling).toList();
         List<String> lines = telling(text);
         int copied = 0;
         int from = 0;

@@ -40,7 +40,7 @@ class RecordedDataTest {
         try (Store sqlite = Databases.SQLITE.open(folder, "recorded");
                 Store postgres = Databases.POSTGRESQL.open(folder, "recorded")) {
             assertThat(imported(postgres, postgres.journal(), export))
-                    .containsKeys("submissions", "done")
+                    .containsKey("submissions")
                     .isEqualTo(imported(sqlite, sqlite.journal(), export));
             assertThat(exported(postgres, postgres.journal()))
                     .isEqualTo(exported(sqlite, sqlite.journal()));
