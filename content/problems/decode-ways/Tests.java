@@ -36,6 +36,10 @@ public final class Tests implements TestSuite {
         suite.random("all digits", 30, r -> input(r.word(r.between(3, 20), "0123456789")));
         suite.random("no zeros", 20, r -> input(r.word(r.between(3, 20), "1234567")));
         suite.scale("many ways", doubling(LENGTH_MAX / 16, 5), Tests::manyWays);
+        suite.scale(
+                "no way, because of the end",
+                doubling(64, 4),
+                (r, n) -> input("1".repeat(n - 2) + "00"));
     }
 
     /// Each 12 can be one letter or two. The digits from 7 to 9 are always letters of their own.

@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -42,6 +43,16 @@ public final class Tests implements TestSuite {
         suite.random("far apart", 30, r -> points(r, r.between(5, 40), COORDINATE_MAX, 3));
         suite.scale(
                 "many points", sizesUpTo(POINTS_MAX), (r, n) -> points(r, n, COORDINATE_MAX, 4));
+        suite.scale("the closest points come first", doubling(POINTS_MAX / 8, 4), Tests::sorted);
+    }
+
+    /// A pivot from the end removes only one point.
+    private static Input sorted(Rand r, int n) {
+        int[][] points = new int[n][];
+        Arrays.setAll(points, i -> r.ints(2, 1, 999));
+        points[0] = ints(0, 0);
+        Arrays.sort(points, Comparator.comparingInt(p -> p[0] * p[0] + p[1] * p[1]));
+        return input(points, 1);
     }
 
     /// Asks for about n / part points. If the next one is equally far away, asks for that one, too.

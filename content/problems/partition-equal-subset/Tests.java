@@ -44,6 +44,14 @@ public final class Tests implements TestSuite {
                 "no division, though the total is even",
                 doubling(NUMBERS_MAX * SUM_MAX / 32, 5),
                 Tests::impossible);
+        suite.scale("very many divisions", doubling(NUMBERS_MAX * SUM_MAX / 256, 4), Tests::ones);
+    }
+
+    /// Counting the divisions overflows.
+    private static Input ones(Rand r, int n) {
+        int[] nums = new int[Math.min(NUMBERS_MAX, (int) Math.sqrt(n) / 6 * 2)];
+        Arrays.fill(nums, 1);
+        return input(nums);
     }
 
     private static Input multiples(Rand r, int n, int factor) {

@@ -77,7 +77,7 @@ public final class Tests implements TestSuite {
         suite.random("small meshes", 60, r -> scattered(r, 4, 0.3));
         suite.random("narrow meshes", 20, r -> narrow(r));
         suite.random("larger meshes", 20, r -> scattered(r, 7, 0.4));
-        suite.scale("winding corridor", sizesUpTo(51_200), (r, n) -> winding(n));
+        suite.scale("winding corridor", sizesUpTo(70_400), (r, n) -> winding(n));
         suite.scale("open mesh", sizesUpTo(51_200), Tests::open);
     }
 

@@ -82,6 +82,12 @@ programs:
     threads:
       T1: permits.acquire()
       T2: pause(1); interrupt("T1"); pause(1); permits.release(); permits.tryAcquire(); permits.tryAcquire()
+  - about: T1 waits and is interrupted. Then T2 releases a permit and acquires it.
+    large: true
+    create: var permits = new Permits(0)
+    threads:
+      T1: permits.acquire()
+      T2: pause(1); interrupt("T1"); pause(1); permits.release(); permits.acquire()
   - about: T1 and T2 wait. T3 releases a permit and interrupts T1 at once.
     large: true
     create: var permits = new Permits(0)
