@@ -19,6 +19,7 @@ public final class Tests implements TestSuite {
         suite.edge("one cell, a longer word", grid("a"), grid("aa"));
         suite.edge("one row, both directions", grid("abcd"), grid("bcd", "cba", "ac", "da"));
         suite.edge("one column, both directions", grid("a", "b", "c"), grid("abc", "cba", "ac"));
+        suite.edge("two rows of 64 cells", grid("a".repeat(64), "b".repeat(64)), grid("ab"));
         suite.edge("a word and its prefix", grid("cart"), grid("car", "cart", "ca"));
         suite.edge("only the prefix is in the grid", grid("carx"), grid("cart", "car"));
         suite.edge("only the longer word is listed", grid("cart"), grid("cart", "cat"));
