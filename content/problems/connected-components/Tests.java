@@ -56,10 +56,10 @@ public final class Tests implements TestSuite {
                 "the links point away from one end", 4, rows(ints(1, 0), ints(2, 0), ints(3, 1)));
         int[][] circle = new int[100][];
         Arrays.setAll(circle, i -> ints(i, (i + 1) % 100));
-        suite.edge("a long circle", 100, circle);
+        suite.edge("a long cycle", 100, circle);
         // As from × accounts + to, the two links differ by 2³².
         suite.edge(
-                "more pairs of accounts than 32 bits tell apart",
+                "two links that collide in a 32-bit key",
                 ACCOUNTS_MAX,
                 rows(ints(0, 1), ints(21_474, 167_297)));
         suite.random("few links", 40, r -> shop(r, r.between(1, 8), 4));

@@ -35,7 +35,7 @@ public final class Tests implements TestSuite {
         suite.edge("every character but one, twice", ALPHABET + ALPHABET.substring(1));
         suite.edge("every character but the last, twice", ALPHABET + ALPHABET.substring(0, 61));
         suite.edge(
-                "more copies than 16 bits count, and then a unique character",
+                "counts that overflow 16 bits, then a unique character",
                 "a".repeat(65_537) + "b".repeat(65_537) + "c");
         suite.random("few characters", 60, r -> input(r.word(r.between(1, 9), "abcA")));
         suite.random(

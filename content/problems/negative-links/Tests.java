@@ -103,7 +103,7 @@ public final class Tests implements TestSuite {
                 12,
                 rows(ints(0, 1, 1), ints(1, 11, 2), ints(11, 1, -1)),
                 0);
-        suite.edge("the dearest possible way", NODES_MAX, dearestWay(), 0);
+        suite.edge("the most expensive path", NODES_MAX, dearestWay(), 0);
         suite.random("small networks", 50, r -> network(r, r.between(1, 5), -3, 9));
         suite.random("many links that earn", 20, r -> network(r, r.between(2, 6), -9, 9));
         suite.random("costs from potentials", 30, r -> potentials(r, r.between(2, 7), 20));

@@ -66,7 +66,7 @@ public final class Tests implements TestSuite {
         mesh(suite, "the way down is a detour", ".....", ".###.", ".#.#.", ".#.#.", "...#.");
         mesh(
                 suite,
-                "heading for the last core reaches others by a detour",
+                "a greedy search takes a detour",
                 ".#....",
                 "......",
                 "....#.",

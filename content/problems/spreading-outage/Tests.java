@@ -42,7 +42,7 @@ public final class Tests implements TestSuite {
         suite.edge("more columns than rows", grid("HHHHXHHH", "H.HH.HHH"));
         suite.edge("more rows than columns", grid("HH", "H.", "HH", ".H", "XH", "HH"));
         suite.edge(
-                "not from the end of the longest row to the next",
+                "no wraparound from one row to the next",
                 grid(".".repeat(SIDE_MAX - 1) + "X", "H" + ".".repeat(SIDE_MAX - 1)));
         suite.random("small halls", 60, r -> any(r, r.between(1, 5), 0.15, 0.2));
         suite.random("halls with few gaps", 30, r -> any(r, r.between(4, 9), 0.05, 0.08));

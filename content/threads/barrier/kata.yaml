@@ -31,7 +31,7 @@ programs:
       T1: barrier.await(); print("one"); barrier.await(); print("two"); barrier.await(); print("three"); barrier.await(); print("four")
       T2: barrier.await(); print("one"); barrier.await(); print("two"); barrier.await(); print("three"); barrier.await(); print("four")
     prints: one one two two three three four four
-  - about: Three threads meet three times. Some are slow in the second round.
+  - about: Three threads meet three times. Any of them may be slow in the second round.
     create: var barrier = new Barrier(3)
     pick: 3
     threads:

@@ -87,14 +87,14 @@ programs:
       P1: queue.put("B")
       P2: queue.put("C")
       C: queue.take(); interrupt("P1"); queue.take()
-  - about: C1 and C2 wait. P puts A and interrupts C1 at once.
+  - about: C1 and C2 wait. P puts A and immediately interrupts C1.
     large: true
     create: var queue = new BoundedQueue<String>(1)
     threads:
       C1: queue.take()
       C2: pause(1); queue.take()
       P: pause(2); queue.put("A"); interrupt("C1")
-  - about: C1 and C2 wait. P interrupts C1 and puts A at once.
+  - about: C1 and C2 wait. P interrupts C1 and immediately puts A.
     large: true
     create: var queue = new BoundedQueue<String>(1)
     threads:

@@ -31,7 +31,7 @@ programs:
     threads:
       T: 'print("" + deadline.call(slow, 5)); print("" + deadline.call(() -> { pause(3); return "fast"; }, 5))'
     prints: (stopped Optional.empty|Optional.empty stopped) Optional\[fast\]
-  - about: Five calls overlap, each with its own deadline. Those of T2 and T4 are late. T6 looks after 50 ms.
+  - about: Five calls overlap, each with its own deadline. Those of T2 and T4 are late. T6 checks after 50 ms.
     except: [python, go]
     large: true
     create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
@@ -43,7 +43,7 @@ programs:
       T5: pause(25); print("" + other.call(needs.apply(10), 150))
       T6: pause(50); print("later")
     prints: (stopped Optional.empty|Optional.empty stopped) Optional\[10\] later (stopped Optional.empty|Optional.empty stopped) Optional\[70\] Optional\[100\]
-  - about: T1's first task ends long before its deadline, and its second one runs past that time. Then two tasks are late. T2 looks after 30 ms.
+  - about: T1's first task ends long before its deadline, and its second one runs past that time. Then two tasks are late. T2 checks after 30 ms.
     except: [python, go]
     large: true
     create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
@@ -51,7 +51,7 @@ programs:
       T1: print("" + deadline.call(needs.apply(10), 50)); print("" + deadline.call(slow, 200)); print("" + deadline.call(slow, 20)); print("" + deadline.call(slow, 20)); print("" + deadline.call(needs.apply(10), 50))
       T2: pause(30); print("later")
     prints: Optional\[10\] later Optional\[100\] (stopped Optional.empty|Optional.empty stopped) (stopped Optional.empty|Optional.empty stopped) Optional\[10\]
-  - about: The deadline is 1,550 ms. T1's task needs 10 ms less, and T2's needs 20 ms more. T3 looks after 1,560 ms.
+  - about: The deadline is 1,550 ms. T1's task needs 10 ms less, and T2's needs 20 ms more. T3 checks after 1,560 ms.
     except: [python, go]
     large: true
     create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
@@ -60,7 +60,7 @@ programs:
       T2: print("" + deadline.call(needs.apply(1570), 1550))
       T3: pause(1560); print("later")
     prints: Optional\[1540\] (stopped Optional.empty|Optional.empty stopped) later
-  - about: The deadline is 0 ms, and the task needs 100 ms. T2 looks after 5 ms.
+  - about: The deadline is 0 ms, and the task needs 100 ms. T2 checks after 5 ms.
     except: [python, go]
     large: true
     create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
@@ -96,13 +96,13 @@ programs:
     threads:
       T: print(tasks.getLast().call())
     prints: A
-  - about: Tasks end at once, maybe before the caller waits. One result is an empty string.
+  - about: Tasks finish immediately, maybe before the caller waits. One result is an empty string.
     except: [python, go]
     create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
     threads:
       T: print("" + deadline.call(() -> "", 5)); print("" + deadline.call(() -> "A", 5))
     prints: Optional\[\] Optional\[A\]
-  - about: Two threads call a task each. It ends at once, or it's late.
+  - about: Two threads call a task each. It finishes immediately, or it's late.
     except: [python, go]
     create: 'var deadline = new Deadline(); Callable<String> slow = () -> { Thread.sleep(10); return "slow"; }'
     pick: 2
@@ -110,7 +110,7 @@ programs:
       A: deadline.call(() -> "A", 5)
       B: deadline.call(() -> "B", 5)
       Late: deadline.call(slow, 5)
-  - about: T1's task fails. That doesn't affect T2's task, or T1's next one. T3 looks after 40 ms.
+  - about: T1's task fails. That doesn't affect T2's task, or T1's next one. T3 checks after 40 ms.
     except: [python, go]
     large: true
     create: 'var deadline = new Deadline(); Runnable failing = () -> { try { deadline.call(() -> { pause(2); throw new IllegalStateException(); }, 10); } catch (Exception e) {} }'

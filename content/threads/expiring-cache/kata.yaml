@@ -80,7 +80,7 @@ programs:
     create: var time = new AtomicLong(); var cache = new ExpiringCache<String, Integer>(7, () -> time.get())
     threads:
       T: cache.get(""); cache.get("Aa"); cache.get("BB"); cache.put("", 0); cache.put("Aa", 0); cache.put("BB", 1); time.addAndGet(1); time.addAndGet(6)
-  - about: One thread gets a value just before and just when it expires. Only put starts a new life.
+  - about: One thread gets a value just before and exactly when it expires. Only put starts a new life.
     large: true
     create: var time = new AtomicLong(); var cache = new ExpiringCache<String, Integer>(60013, () -> time.get())
     threads:
@@ -101,7 +101,7 @@ programs:
     create: var time = new AtomicLong(); var cache = new ExpiringCache<String, Integer>(1000, () -> time.get())
     threads:
       T: cache.put("A", 1); pause(5000); cache.get("A")
-  - about: The clock shows a real date, and nobody asks for weeks.
+  - about: The clock shows a real date, and weeks pass between calls.
     except: [python, go]
     large: true
     create: var time = new AtomicLong(); time.set(1700000000123L); var cache = new ExpiringCache<String, Integer>(1000, () -> time.get())

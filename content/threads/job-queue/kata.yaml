@@ -99,7 +99,7 @@ programs:
       C2: queue.take()
       C3: queue.take()
       P: pause(1); queue.put("A"); queue.put("B"); queue.close()
-  - about: C1 and C2 wait. P puts A and interrupts C1 at once.
+  - about: C1 and C2 wait. P puts A and immediately interrupts C1.
     except: [python]
     large: true
     create: var queue = new JobQueue<String>()

@@ -67,14 +67,14 @@ programs:
       E4: pause(6); bridge.eastbound(() -> print("E4"))
       W4: pause(7); bridge.westbound(() -> print("W4"))
     prints: E1 W1 E2 W2 E3 W3 E4 W4
-  - about: E and W each cross 150 times, and get back in line at once.
+  - about: E and W each cross 150 times, and get right back in line.
     large: true
     create: var bridge = new Bridge()
     threads:
       E: 'repeat(150, i -> bridge.eastbound(() -> { pause(2); print("E"); }))'
       W: 'pause(1); repeat(150, i -> bridge.westbound(() -> { pause(2); print("W"); }))'
     prints: (E W ){149}E W
-  - about: W waits for E1, and E2 waits behind W. W crosses, and gets back in line at once.
+  - about: W waits for E1, and E2 waits behind W. W crosses, and gets right back in line.
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -112,14 +112,14 @@ programs:
       E1: pause(1); bridge.eastbound(() -> print("E1"))
       W1: 'bridge.westbound(() -> { pause(10); print("W1"); })'
     prints: W1 E1 W2 E2 W3 E3 W4 E4
-  - about: W and E each cross 3 times, and get back in line at once.
+  - about: W and E each cross 3 times, and get right back in line.
     large: true
     create: var bridge = new Bridge()
     threads:
       W: 'repeat(3, i -> bridge.westbound(() -> { pause(2); print("W"); }))'
       E: 'pause(1); repeat(3, i -> bridge.eastbound(() -> { pause(2); print("E"); }))'
     prints: (W E ){2}W E
-  - about: E waits for W1, and W2 waits behind E. E crosses, and gets back in line at once.
+  - about: E waits for W1, and W2 waits behind E. E crosses, and gets right back in line.
     large: true
     create: var bridge = new Bridge()
     threads:

@@ -29,7 +29,7 @@ programs:
       T1: average.add(4); average.get()
       T2: average.add(8); average.get()
     afterwards: average.get()
-  - about: Three threads use the average at the same time.
+  - about: Three threads call add or get at the same time.
     create: var average = new Average()
     pick: 3
     threads:
@@ -65,7 +65,7 @@ programs:
     create: var average = new Average()
     threads:
       T: average.add(4); average.get(); pause(10000); average.get(); average.add(8); average.get()
-  - about: One thread adds 1,000 once, and then adds 1 another 1,099 times.
+  - about: One thread adds 1,000, followed by 1,099 ones.
     except: [go]
     large: true
     create: var average = new Average()

@@ -88,21 +88,21 @@ programs:
     threads:
       T1: permits.acquire()
       T2: pause(1); interrupt("T1"); pause(1); permits.release(); permits.acquire()
-  - about: T1 and T2 wait. T3 releases a permit and interrupts T1 at once.
+  - about: T1 and T2 wait. T3 releases a permit and immediately interrupts T1.
     large: true
     create: var permits = new Permits(0)
     threads:
       T1: permits.acquire()
       T2: pause(1); permits.acquire()
       T3: pause(2); permits.release(); interrupt("T1")
-  - about: T1 and T2 wait. T3 interrupts T1 and releases a permit at once.
+  - about: T1 and T2 wait. T3 interrupts T1 and immediately releases a permit.
     large: true
     create: var permits = new Permits(0)
     threads:
       T1: permits.acquire()
       T2: pause(1); permits.acquire()
       T3: pause(2); interrupt("T1"); permits.release()
-  - about: T1 waits twice, and T2 releases a permit each time. Then T2 releases one more and tries to take two.
+  - about: T1 waits twice, and T2 releases a permit each time. Afterwards, a thread releases one more and tries to take two.
     large: true
     create: var permits = new Permits(0)
     threads:

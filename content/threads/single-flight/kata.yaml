@@ -12,7 +12,7 @@ programs:
       T1: print(flight.get("key", load)); print(flight.get("key", load))
       T2: print(flight.get("key", load)); print(flight.get("key", load))
     prints: load A A load A A
-  - about: T1 and T2 load different keys for 10 ms, at the same time. T3 looks after 15 ms.
+  - about: T1 and T2 load different keys for 10 ms, at the same time. T3 checks after 15 ms.
     except: [python, go]
     create: 'var flight = new SingleFlight<String, String>(); Supplier<String> load = () -> { pause(10); print("load"); return "A"; }'
     threads:
@@ -41,7 +41,7 @@ programs:
       T2: failing.run()
       T3: pause(20); print(flight.get("key", () -> "B"))
     prints: failed failed B
-  - about: The load fails for T1 and T2, although T2's own load would work. Both try again at once.
+  - about: The load fails for T1 and T2, although T2's own load would work. Both retry immediately.
     except: [python, go]
     create: 'var flight = new SingleFlight<Object, Object>(); var other = new SingleFlight<Object, Object>(); BiFunction<Integer, Object, Supplier<Object>> load = (millis, value) -> () -> { pause(millis); print("load"); return value; }; Supplier<Object> failing = () -> { pause(10); throw new IllegalStateException(); }; BiConsumer<Object, Supplier<Object>> ask = (key, how) -> { try { print("" + flight.get(key, how)); } catch (Exception e) { print("failed"); } }'
     threads:
@@ -157,7 +157,7 @@ programs:
       T1: 'print(flight.get(5000, () -> { done.arriveAndAwaitAdvance(); pause(100); return "A"; }))'
       T2: pause(1); repeat(1100, i -> flight.get(i, () -> "B")); done.arriveAndAwaitAdvance(); pause(1); print(flight.get(5000, () -> "X"))
     prints: A A
-  - about: T1 and T2 ask for the same key, and both loads end at once. T1's load fails.
+  - about: T1 and T2 ask for the same key, and both loads finish immediately. T1's load fails.
     except: [python, go]
     create: 'var flight = new SingleFlight<Object, Object>(); var other = new SingleFlight<Object, Object>(); BiFunction<Integer, Object, Supplier<Object>> load = (millis, value) -> () -> { pause(millis); print("load"); return value; }; Supplier<Object> failing = () -> { pause(10); throw new IllegalStateException(); }; BiConsumer<Object, Supplier<Object>> ask = (key, how) -> { try { print("" + flight.get(key, how)); } catch (Exception e) { print("failed"); } }'
     threads:
@@ -165,7 +165,7 @@ programs:
       T2: ask.accept("key", () -> "B")
     afterwards: ask.accept("key", () -> "C")
     prints: (failed|B) (failed|B) C
-  - about: Two threads ask for a key each, and the loads end at once.
+  - about: Two threads ask for a key each, and the loads finish immediately.
     except: [go]
     create: var flight = new SingleFlight<String, String>()
     pick: 2

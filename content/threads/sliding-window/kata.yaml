@@ -30,28 +30,28 @@ programs:
     threads:
       T1: limit.tryCall()
       T2: limit.tryCall(); limit.tryCall()
-  - about: Two calls were at 0 ms, and now it's 500 ms. Two threads try, and time may go by.
+  - about: Two calls were at 0 ms, and now it's 500 ms. Two threads call tryCall, and time may pass.
     create: var time = new AtomicLong(); var limit = new CallLimit(2, 1000, () -> time.get()); limit.tryCall(); limit.tryCall(); time.set(500)
     pick: 2
     threads:
       Once: limit.tryCall()
       Later: time.set(1000); limit.tryCall()
     afterwards: time.set(1500); limit.tryCall(); limit.tryCall(); time.set(2000); limit.tryCall(); limit.tryCall()
-  - about: Nobody has called yet. Two threads try, and time may go by.
+  - about: Nobody has called yet. Two threads call tryCall, and time may pass.
     create: var time = new AtomicLong(); var limit = new CallLimit(2, 1000, () -> time.get())
     pick: 2
     threads:
       Once: limit.tryCall()
       Later: time.addAndGet(500); limit.tryCall()
     afterwards: time.set(1000); limit.tryCall(); limit.tryCall(); time.set(1500); limit.tryCall(); limit.tryCall()
-  - about: Three calls were allowed, and two of them have just left the window. Two threads try, and time may go by.
+  - about: Three calls were allowed, and two of them have just left the window. Two threads call tryCall, and time may pass.
     create: var time = new AtomicLong(); var limit = new CallLimit(3, 1000, () -> time.get()); limit.tryCall(); limit.tryCall(); time.set(500); limit.tryCall(); time.set(1000)
     pick: 2
     threads:
       Once: limit.tryCall()
       Later: time.addAndGet(500); limit.tryCall()
     afterwards: limit.tryCall(); limit.tryCall(); time.set(2000); limit.tryCall(); limit.tryCall(); limit.tryCall()
-  - about: The only allowed call is about to leave the window. Two threads try, and time may go by.
+  - about: The only allowed call is about to leave the window. Two threads call tryCall, and time may pass.
     create: var time = new AtomicLong(); var limit = new CallLimit(1, 1000, () -> time.get()); limit.tryCall(); time.set(999)
     pick: 2
     threads:
@@ -69,7 +69,7 @@ programs:
     create: var time = new AtomicLong(); var limit = new CallLimit(1, 7, () -> time.get())
     threads:
       T: limit.tryCall(); limit.tryCall(); time.addAndGet(1); time.addAndGet(6); time.addAndGet(7); time.addAndGet(17)
-  - about: One thread asks just before and just when a call leaves the window.
+  - about: One thread asks just before and exactly when a call leaves the window.
     large: true
     create: var time = new AtomicLong(); var limit = new CallLimit(2, 60013, () -> time.get())
     threads:
@@ -96,7 +96,7 @@ programs:
     create: var time = new AtomicLong(); var limit = new CallLimit(1, 1000, () -> time.get())
     threads:
       T: limit.tryCall(); pause(10000); limit.tryCall()
-  - about: The clock shows a real date, and nobody asks for weeks.
+  - about: The clock shows a real date, and weeks pass between calls.
     except: [python, go]
     large: true
     create: var time = new AtomicLong(); time.set(1700000000123L); var limit = new CallLimit(1, 1000, () -> time.get())

@@ -80,7 +80,7 @@ programs:
       Remove 1: map.remove(1)
       Remove 2: map.remove(2)
     afterwards: map.get(1); map.get(3); map.get(4); map.size()
-  - about: The map is empty. Two threads create values for different keys.
+  - about: The map is empty. Two threads each create a value.
     except: [go]
     create: var map = new StripedMap<Integer, String>(2)
     pick: 2

@@ -68,7 +68,7 @@ programs:
     create: var time = new AtomicLong(); var bucket = new TokenBucket(1, 7, () -> time.get())
     threads:
       T: bucket.tryTake(); bucket.tryTake(); time.addAndGet(1); time.addAndGet(6); time.addAndGet(7); time.addAndGet(17)
-  - about: One thread asks just before and just when a token comes back.
+  - about: One thread asks just before and exactly when a token comes back.
     large: true
     create: var time = new AtomicLong(); var bucket = new TokenBucket(2, 1003, () -> time.get())
     threads:
@@ -89,7 +89,7 @@ programs:
     create: var time = new AtomicLong(); var bucket = new TokenBucket(1, 1000, () -> time.get())
     threads:
       T: bucket.tryTake(); pause(10000); bucket.tryTake()
-  - about: A token comes back every millisecond, and nobody asks for weeks.
+  - about: A token comes back every millisecond, and weeks pass between calls.
     except: [python, go]
     large: true
     create: var time = new AtomicLong(); var bucket = new TokenBucket(2, 1, () -> time.get())

@@ -16,7 +16,7 @@ programs:
     threads:
       T1: 'deadline.Call(func(context.Context) string { pause(2); return "A" }, 5 * time.Millisecond)'
       T2: 'deadline.Call(func(context.Context) string { pause(2); return "B" }, 5 * time.Millisecond)'
-  - about: Five calls overlap, each with its own deadline. Those of T2 and T4 are late. T6 looks after 50 ms.
+  - about: Five calls overlap, each with its own deadline. Those of T2 and T4 are late. T6 checks after 50 ms.
     large: true
     create: |
       deadline := NewDeadline()
@@ -40,7 +40,7 @@ programs:
       T5: pause(25); call(10, 150)
       T6: pause(50); print("later")
     prints: (stopped late|late stopped) 10 later (stopped late|late stopped) 70 100
-  - about: T1's first task ends long before its deadline, and its second one runs past that time. Then two tasks are late. T2 looks after 30 ms.
+  - about: T1's first task ends long before its deadline, and its second one runs past that time. Then two tasks are late. T2 checks after 30 ms.
     large: true
     create: |
       deadline := NewDeadline()
@@ -60,7 +60,7 @@ programs:
       T1: call(10, 50); call(100, 200); call(100, 20); call(100, 20); call(10, 50)
       T2: pause(30); print("later")
     prints: 10 later 100 (stopped late|late stopped) (stopped late|late stopped) 10
-  - about: The deadline is 1,550 ms. T1's task needs 10 ms less, and T2's needs 20 ms more. T3 looks after 1,560 ms.
+  - about: The deadline is 1,550 ms. T1's task needs 10 ms less, and T2's needs 20 ms more. T3 checks after 1,560 ms.
     large: true
     create: |
       deadline := NewDeadline()
@@ -81,7 +81,7 @@ programs:
       T2: call(1570, 1550)
       T3: pause(1560); print("later")
     prints: 1540 (stopped late|late stopped) later
-  - about: The deadline is 0 ms, and the task needs 100 ms. T2 looks after 5 ms.
+  - about: The deadline is 0 ms, and the task needs 100 ms. T2 checks after 5 ms.
     large: true
     create: |
       deadline := NewDeadline()
@@ -138,12 +138,12 @@ programs:
     threads:
       T: print(nested(70))
     prints: A
-  - about: Tasks end at once, maybe before the caller waits. One result is an empty string.
+  - about: Tasks finish immediately, maybe before the caller waits. One result is an empty string.
     create: 'deadline := NewDeadline(); call := func(result string) { value, ok := deadline.Call(func(context.Context) string { return result }, 5 * time.Millisecond); print(fmt.Sprintf("%q %v", value, ok)) }'
     threads:
       T: call(""); pause(1); call("A")
     prints: '"" true "A" true'
-  - about: Two goroutines call a task each. It ends at once, or it's late.
+  - about: Two goroutines call a task each. It finishes immediately, or it's late.
     create: 'deadline := NewDeadline(); call := func(result string, needs int) string { if value, ok := deadline.Call(func(context.Context) string { if needs > 0 { pause(needs) }; return result }, 5 * time.Millisecond); ok { return value }; return "late" }'
     pick: 2
     threads:

@@ -19,7 +19,7 @@ programs:
     threads:
       T1: 'deadline.call(lambda: (pause(2), "A")[-1], 5)'
       T2: 'deadline.call(lambda: (pause(2), "B")[-1], 5)'
-  - about: Five calls overlap, each with its own deadline. Those of T2 and T4 are late. T6 looks after 50 ms.
+  - about: Five calls overlap, each with its own deadline. Those of T2 and T4 are late. T6 checks after 50 ms.
     large: true
     create: |
       deadline = Deadline()
@@ -41,7 +41,7 @@ programs:
       T5: pause(25); print(other.call(needs(10), 150))
       T6: pause(50); print("later")
     prints: (stopped None|None stopped) 10 later (stopped None|None stopped) 70 100
-  - about: T1's first task ends long before its deadline, and its second one runs past that time. Then two tasks are late. T2 looks after 30 ms.
+  - about: T1's first task ends long before its deadline, and its second one runs past that time. Then two tasks are late. T2 checks after 30 ms.
     large: true
     create: |
       deadline = Deadline()
@@ -59,7 +59,7 @@ programs:
       T1: print(deadline.call(needs(10), 50)); print(deadline.call(slow, 200)); print(deadline.call(slow, 20)); print(deadline.call(slow, 20)); print(deadline.call(needs(10), 50))
       T2: pause(30); print("later")
     prints: 10 later 100 (stopped None|None stopped) (stopped None|None stopped) 10
-  - about: The deadline is 1,550 ms. T1's task needs 10 ms less, and T2's needs 20 ms more. T3 looks after 1,560 ms.
+  - about: The deadline is 1,550 ms. T1's task needs 10 ms less, and T2's needs 20 ms more. T3 checks after 1,560 ms.
     large: true
     create: |
       deadline = Deadline()
@@ -78,7 +78,7 @@ programs:
       T2: print(deadline.call(needs(1570), 1550))
       T3: pause(1560); print("later")
     prints: 1540 (stopped None|None stopped) later
-  - about: The deadline is 0 ms, and the task needs 100 ms. T2 looks after 5 ms.
+  - about: The deadline is 0 ms, and the task needs 100 ms. T2 checks after 5 ms.
     large: true
     create: |
       deadline = Deadline()
@@ -168,12 +168,12 @@ programs:
     threads:
       T: print(nested(70))
     prints: A
-  - about: Tasks end at once. Their results are 0, False, an empty list and an empty string.
+  - about: Tasks finish immediately. Their results are 0, False, an empty list and an empty string.
     create: deadline = Deadline()
     threads:
       T: 'print(deadline.call(lambda: 0, 5)); print(deadline.call(lambda: False, 5)); print(deadline.call(lambda: [], 5)); pause(1); print(deadline.call(lambda: "", 5) == "")'
     prints: 0 False \[\] True
-  - about: T1's task fails. That doesn't affect T2's task, or T1's next one. T3 looks after 40 ms.
+  - about: T1's task fails. That doesn't affect T2's task, or T1's next one. T3 checks after 40 ms.
     large: true
     create: |
       deadline = Deadline()

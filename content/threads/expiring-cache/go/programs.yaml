@@ -4,7 +4,7 @@ programs:
     create: time := new(atomic.Int64); cache := NewExpiringCache(53, time.Load)
     threads:
       T: 'repeat(200, func(i int) { cache.Put(fmt.Sprint(1000 + i * i % 11), i % 3); time.Add(int64(i * i % 23)); print(fmt.Sprint(cache.Get(fmt.Sprint(1000 + i % 6)))) })'
-  - about: The clock shows a real date, and nobody asks for weeks.
+  - about: The clock shows a real date, and weeks pass between calls.
     large: true
     create: time := new(atomic.Int64); time.Store(1700000000123); cache := NewExpiringCache(1000, time.Load)
     threads:

@@ -1,5 +1,5 @@
 programs:
-  - about: One goroutine adds 1,000 once, and then adds 1 another 1,099 times.
+  - about: One goroutine adds 1,000, followed by 1,099 ones.
     large: true
     create: average := NewAverage()
     threads:

@@ -5,7 +5,7 @@ programs:
       T1: get(); get()
       T2: get(); get()
     prints: load A A load A A
-  - about: T1 and T2 load different keys for 10 ms, at the same time. T3 looks after 15 ms.
+  - about: T1 and T2 load different keys for 10 ms, at the same time. T3 checks after 15 ms.
     create: 'flight := NewSingleFlight(); load := func() (string, error) { pause(10); print("load"); return "A", nil }'
     threads:
       T1: flight.Get("one", load)
@@ -23,7 +23,7 @@ programs:
     create: 'flight := NewSingleFlight(); one := func() (string, error) { return "1", nil }; two := func() (string, error) { return "2", nil }; fails := func() (string, error) { return "", errors.New("timeout") }'
     threads:
       T: flight.Get("A", one); flight.Get("A", two); flight.Get("B", two); flight.Get("A", fails)
-  - about: The load fails for T1 and T2, although T2's own load would work. Both try again at once.
+  - about: The load fails for T1 and T2, although T2's own load would work. Both retry immediately.
     create: |
       flight := NewSingleFlight()
       timeout := errors.New("timeout")
@@ -202,14 +202,14 @@ programs:
       T1: print(get(5000, "A"))
       T2: 'pause(1); repeat(1100, func(i int) { get(i, "B") }); done.Wait(); pause(1); print(get(5000, "X"))'
     prints: A A
-  - about: T1 and T2 ask for the same key, and both loads end at once. T1's load fails.
+  - about: T1 and T2 ask for the same key, and both loads finish immediately. T1's load fails.
     create: 'flight := NewSingleFlight(); ask := func(result string, failure error) { if value, err := flight.Get("key", func() (string, error) { return result, failure }); err != nil { print("failed") } else { print(value) } }'
     threads:
       T1: ask("", errors.New("timeout"))
       T2: ask("B", nil)
     afterwards: ask("C", nil)
     prints: (failed|B) (failed|B) C
-  - about: Two goroutines ask for a key each, and the loads end at once.
+  - about: Two goroutines ask for a key each, and the loads finish immediately.
     create: 'flight := NewSingleFlight(); get := func(key, result string) (string, error) { return flight.Get(key, func() (string, error) { return result, nil }) }'
     pick: 2
     threads:

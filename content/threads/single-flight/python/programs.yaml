@@ -10,7 +10,7 @@ programs:
       T1: print(flight.get("key", load)); print(flight.get("key", load))
       T2: print(flight.get("key", load)); print(flight.get("key", load))
     prints: load A A load A A
-  - about: T1 and T2 load different keys for 10 ms, at the same time. T3 looks after 15 ms.
+  - about: T1 and T2 load different keys for 10 ms, at the same time. T3 checks after 15 ms.
     create: |
       flight = SingleFlight()
       def load():
@@ -42,7 +42,7 @@ programs:
     create: flight = SingleFlight()
     threads:
       T: 'flight.get("A", lambda: "1"); flight.get("A", lambda: "2"); flight.get("B", lambda: "3"); flight.get("A", fail)'
-  - about: The load fails for T1 and T2, although T2's own load would work. Both try again at once.
+  - about: The load fails for T1 and T2, although T2's own load would work. Both retry immediately.
     create: |
       flight = SingleFlight()
       def load(millis, value):
@@ -248,7 +248,7 @@ programs:
       T1: 'print(flight.get(5000, lambda: (done.wait(), pause(100), "A")[-1]))'
       T2: 'pause(1); repeat(270, lambda i: flight.get(i, lambda: "B")); done.wait(); pause(1); print(flight.get(5000, lambda: "X"))'
     prints: A A
-  - about: T1 and T2 ask for the same key, and both loads end at once. T1's load fails.
+  - about: T1 and T2 ask for the same key, and both loads finish immediately. T1's load fails.
     create: |
       flight = SingleFlight()
       def load(millis, value):

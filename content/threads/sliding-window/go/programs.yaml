@@ -9,7 +9,7 @@ programs:
     create: time := new(atomic.Int64); limit := NewCallLimit(37, 1000, time.Load)
     threads:
       T: 'repeat(25, func(i int) { time.Add(100); print(fmt.Sprint(limit.TryCall())) }); repeat(150, func(i int) { time.Add(13); print(fmt.Sprint(limit.TryCall())) })'
-  - about: The clock shows a real date, and nobody asks for weeks.
+  - about: The clock shows a real date, and weeks pass between calls.
     large: true
     create: time := new(atomic.Int64); time.Store(1700000000123); limit := NewCallLimit(1, 1000, time.Load)
     threads:

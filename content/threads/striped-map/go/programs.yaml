@@ -64,7 +64,7 @@ programs:
       Remove 1: numbers.Remove(1)
       Remove 2: numbers.Remove(2)
     afterwards: numbers.Get(1); numbers.Get(3); numbers.Get(4); numbers.Size()
-  - about: The map is empty. Two goroutines create values for different keys.
+  - about: The map is empty. Two goroutines each create a value.
     create: numbers := NewStripedMap(2)
     pick: 2
     threads:

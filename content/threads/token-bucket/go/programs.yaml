@@ -4,7 +4,7 @@ programs:
     create: time := new(atomic.Int64); bucket := NewTokenBucket(5, 49, time.Load)
     threads:
       T: 'repeat(150, func(i int) { time.Add(int64(i * i % 71)); print(fmt.Sprint(bucket.TryTake())) }); time.Add(1000); repeat(150, func(i int) { time.Add(7); print(fmt.Sprint(bucket.TryTake())) })'
-  - about: A token comes back every millisecond, and nobody asks for weeks.
+  - about: A token comes back every millisecond, and weeks pass between calls.
     large: true
     create: time := new(atomic.Int64); bucket := NewTokenBucket(2, 1, time.Load)
     threads:

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 
 /// Judges a correct and a broken version of a kata. `-Dkata=bounded-queue` judges all versions of
 /// one kata and prints what was found, and `-Dkata=all` does it for all katas. With `-Druns=20`,
-/// each version is explored in 20 different orders, and the results are printed as in
-/// `docs/threads.md`.
+/// each version is explored in 20 different orders, and the results are printed as a table.
 final class VersionsCheck {
     private static final String KATA = System.getProperty("kata", "");
     private static final int RUNS = Integer.getInteger("runs", 1);
