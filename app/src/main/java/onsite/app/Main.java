@@ -17,7 +17,8 @@ import onsite.app.terminal.Terminal;
 /// the content; `onsite.snapshot`, where what it was read as may be kept; `onsite.templates`, in
 /// development, the folder of the templates' source; `onsite.out` and `onsite.err`, `terminal`
 /// where a person reads that stream; `onsite.in`, `terminal` where a person can answer a question.
-/// Tests share compiled toolchains in `onsite.toolchains`.
+/// Tests share compiled toolchains in `onsite.toolchains`, and generated tests in
+/// `onsite.generated`.
 public final class Main {
     private Main() {}
 

@@ -16,7 +16,6 @@ import onsite.app.practice.Shelf;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.web.Routes;
-import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.TeaserFiles;
 import onsite.catalog.snapshot.Content;
@@ -76,17 +75,15 @@ public final class AssistedRounds implements Feature {
         var checks = new ArrayList<ExerciseCheck>();
         for (Assisted exercise : read.all()) {
             ExerciseCheck.Run run =
-                    () -> {
-                        var proof = AssistedCheck.of(exercise, shared.workshop());
+                    depth -> {
+                        var proof = AssistedCheck.of(exercise, shared.workshop(), depth);
                         return new Found(proof.mistakes(), proof.proved());
                     };
-            checks.add(new ExerciseCheck(exercise.id().text(), run).and(teaser(content, exercise)));
-        }
-        if (!read.diagnostics().isEmpty()) {
-            List<String> mistakes = read.diagnostics().stream().map(Diagnostic::toString).toList();
             checks.add(
-                    new ExerciseCheck(AssistedFiles.FOLDER, () -> new Found(mistakes, List.of())));
+                    ExerciseCheck.of(
+                            exercise.id(), content.root(), AssistedFiles.FOLDER, getClass(), run));
         }
+        ExerciseCheck.unreadable(AssistedFiles.FOLDER, read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 

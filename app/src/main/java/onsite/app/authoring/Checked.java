@@ -5,34 +5,55 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import onsite.app.practice.ExerciseCheck.Found;
 import onsite.judge.verify.MutationReport;
 import onsite.judge.verify.PackageReport;
 
-/// What is to be said of one package.
+/// The result of checking one exercise.
 ///
-/// @param facts of a package that could be run
+/// @param facts about an exercise that could be run
+/// @param isDecided false if the computer was too busy to confirm something
 record Checked(
         List<String> complaints,
         List<String> warnings,
         List<String> facts,
-        Optional<MutationReport> mutants) {
+        Optional<MutationReport> mutants,
+        boolean isDecided) {
     static Checked broken(List<String> complaints) {
-        return new Checked(complaints, List.of(), List.of(), Optional.empty());
+        return new Checked(complaints, List.of(), List.of(), Optional.empty(), true);
+    }
+
+    static Checked passed(List<String> warnings, List<String> facts) {
+        return new Checked(List.of(), warnings, facts, Optional.empty(), true);
     }
 
     static Checked read() {
         return broken(List.of());
     }
 
-    /// With what's wrong with its page, unless a mistake in its files explains that.
-    Checked withPage(Optional<String> mistake) {
-        return complaints.isEmpty() && mistake.isPresent()
-                ? new Checked(List.of(mistake.get()), warnings, facts, mutants)
-                : this;
+    static Checked of(PackageReport report) {
+        return new Checked(
+                report.faults(), report.warnings(), facts(report), report.mutants(), true);
     }
 
-    static Checked of(PackageReport report) {
-        return new Checked(report.faults(), report.warnings(), facts(report), report.mutants());
+    static Checked of(Found found) {
+        return new Checked(
+                found.complaints(),
+                List.of(),
+                found.facts(),
+                Optional.empty(),
+                found.undecided().isEmpty());
+    }
+
+    boolean hasPassed() {
+        return complaints.isEmpty();
+    }
+
+    /// With what's wrong with its page, unless a mistake in its files explains that.
+    Checked withPage(Optional<String> mistake) {
+        return hasPassed() && mistake.isPresent()
+                ? new Checked(List.of(mistake.get()), warnings, facts, mutants, isDecided)
+                : this;
     }
 
     private static List<String> facts(PackageReport report) {

@@ -1,7 +1,5 @@
 package onsite.app.authoring;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,28 +12,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import onsite.app.coding.Editorial;
-import onsite.app.coding.ProblemFinder;
 import onsite.app.command.Surroundings;
-import onsite.app.practice.ExerciseCheck;
-import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.terminal.BadInput;
 import onsite.app.terminal.Exit;
 import onsite.app.terminal.ProgressLine;
 import onsite.catalog.Diagnostic;
-import onsite.catalog.ProblemPackage;
-import onsite.catalog.Reading;
-import onsite.catalog.snapshot.Content;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.ExerciseId;
-import onsite.exercise.Slug;
 import onsite.judge.verify.Mutant;
 import onsite.judge.verify.MutationReport;
-import onsite.judge.verify.PackageCheck;
-import onsite.kattis.KattisPackage;
-import onsite.kattis.KattisPackages;
-import onsite.kattis.KattisReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,9 +29,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = {
-            "Judges every submission of each problem, runs the tests on mutants of the",
-            "reference solution, and lists what's wrong. Then it checks other exercises,",
-            "such as object designs. It also opens the page of each exercise.",
+            "Proves exercises, and lists what's wrong. For a problem, it judges every",
+            "submission, and runs the tests on mutants of the reference solution. It also",
+            "opens the page of each exercise. A proof that passed on this computer isn't",
+            "repeated until something changes that it depends on.",
             "The last line is 'N passed, M failed'; the exit code is 0 only if M is 0."
         })
 public final class ContentCheckCommand implements Callable<Integer> {
@@ -64,6 +51,15 @@ public final class ContentCheckCommand implements Callable<Integer> {
     @Option(names = "--pages", description = "only reads the files and opens the pages")
     private boolean pagesOnly;
 
+    @Option(names = "--solutions", description = "only judges solutions and quick wrong answers")
+    private boolean solutionsOnly;
+
+    @Option(names = "--again", description = "also repeats the proofs that have passed")
+    private boolean again;
+
+    @Option(names = "--unproved", description = "runs nothing, and lists what isn't proved")
+    private boolean unproved;
+
     @Option(
             names = "--undeclared",
             description = {
@@ -77,142 +73,120 @@ public final class ContentCheckCommand implements Callable<Integer> {
         this.pages = pages;
     }
 
-    /// How many exercises passed their checks.
-    private record Tally(int passed, int failed) {
-        Tally plus(Tally other) {
-            return new Tally(passed + other.passed, failed + other.failed);
-        }
-    }
+    /// A target, with the way to its result.
+    private record Job(CheckTarget target, CheckTarget.Read work) {}
 
     @Override
     public Integer call() throws InterruptedException {
-        List<Path> folders = new ArrayList<>(named.isEmpty() ? all() : List.of());
-        var others = new ArrayList<String>();
-        for (String name : named) {
-            folder(name).ifPresentOrElse(folders::add, () -> others.add(name));
+        if (unproved && (pagesOnly || solutionsOnly || again)) {
+            throw new BadInput(
+                    "--unproved runs nothing, so it can't go with --pages, --solutions or --again.");
         }
         try (SharedWorkshop shared = surroundings.workshop()) {
-            List<ExerciseCheck> checks =
-                    named.isEmpty() || !others.isEmpty() ? others(others, shared) : List.of();
-            checks.forEach(check -> check.chosen().run());
-            Map<ExerciseId, String> badPages = badPages(folders, checks);
-            Tally all = new Tally(0, named.isEmpty() ? showGuide() : 0);
-            all = all.plus(checkAll(folders, checks, shared, badPages));
-            surroundings
-                    .terminal()
-                    .out()
-                    .println(all.passed() + " passed, " + all.failed() + " failed");
-            return all.failed() == 0 ? Exit.DONE : Exit.NOT_ACCEPTED;
+            List<CheckTarget> targets =
+                    new CheckSelection(surroundings, shared, !noMutants).of(named);
+            if (unproved) {
+                return listUnproved(targets, proofs(shared));
+            }
+            List<Job> jobs = jobs(targets, shared);
+            List<ExerciseId> exercises =
+                    targets.stream().flatMap(target -> target.exercise().stream()).toList();
+            Map<ExerciseId, String> badPages =
+                    exercises.isEmpty() ? Map.of() : pages.mistakes(exercises);
+            int badFiles = named.isEmpty() ? showGuide() : 0;
+            int failed = runAll(jobs, badPages);
+            println((jobs.size() - failed) + " passed, " + (failed + badFiles) + " failed");
+            return failed + badFiles == 0 ? Exit.DONE : Exit.NOT_ACCEPTED;
         }
     }
 
-    private Map<ExerciseId, String> badPages(List<Path> folders, List<ExerciseCheck> checks)
-            throws InterruptedException {
-        List<ExerciseId> exercises =
-                Stream.concat(
-                                folders.stream().flatMap(folder -> problem(folder).stream()),
-                                checks.stream().flatMap(check -> exercise(check).stream()))
+    private ProofCache proofs(SharedWorkshop shared) {
+        return new ProofCache(
+                surroundings.home().cache().resolve("proofs"),
+                shared.environment(),
+                surroundings.clock());
+    }
+
+    private int listUnproved(List<CheckTarget> targets, ProofCache proofs) {
+        List<String> names =
+                targets.stream()
+                        .filter(target ->
+                                target.inputs()
+                                        .flatMap(proofs::key)
+                                        .flatMap(proofs::find)
+                                        .isEmpty())
+                        .map(CheckTarget::name)
                         .toList();
-        return exercises.isEmpty() ? Map.of() : pages.mistakes(exercises);
+        names.forEach(this::println);
+        surroundings
+                .terminal()
+                .err()
+                .println((targets.size() - names.size()) + " proved, " + names.size() + " not");
+        return names.isEmpty() ? Exit.DONE : Exit.NOT_ACCEPTED;
     }
 
-    /// Empty for a folder outside of the catalog, which has no page.
-    private Optional<ExerciseId> problem(Path folder) {
-        String name = String.valueOf(folder.getFileName());
-        return surroundings.content().resolve("problems").resolve(name).equals(folder)
-                        && Slug.isSlug(name)
-                ? Optional.of(ExerciseId.problem(new Slug(name)))
-                : Optional.empty();
+    private List<Job> jobs(List<CheckTarget> targets, SharedWorkshop shared) {
+        if (pagesOnly || targets.isEmpty()) {
+            return targets.stream().map(target -> new Job(target, target.read())).toList();
+        }
+        ProofCache proofs = proofs(shared);
+        return targets.stream().map(target -> job(target, proofs)).toList();
     }
 
-    /// Empty for a check of the files beside the exercises.
-    private static Optional<ExerciseId> exercise(ExerciseCheck check) {
-        return check.name().contains(":")
-                ? Optional.of(ExerciseId.of(check.name()))
-                : Optional.empty();
-    }
-
-    /// @param names such as `object:parking-lot` or `parking-lot`; empty for all
-    private List<ExerciseCheck> others(List<String> names, SharedWorkshop shared) {
-        Content content = Content.read(surroundings.content());
-        List<ExerciseCheck> all =
-                surroundings.features().stream()
-                        .flatMap(feature -> feature.checks(content, shared).stream())
-                        .toList();
-        return names.isEmpty()
-                ? all
-                : names.stream().flatMap(name -> named(name, all).stream()).toList();
-    }
-
-    /// `squash:` names every exercise of its kind, and the check of the files beside them.
-    private List<ExerciseCheck> named(String name, List<ExerciseCheck> all) {
-        List<ExerciseCheck> kind =
-                all.stream()
-                        .filter(each -> name.endsWith(":") && (each.name() + ":").startsWith(name))
-                        .toList();
-        return kind.isEmpty() ? List.of(other(name, all)) : kind;
-    }
-
-    private ExerciseCheck other(String name, List<ExerciseCheck> all) {
-        return all.stream()
-                .filter(each -> each.name().equals(name) || each.name().endsWith(":" + name))
-                .findFirst()
-                .orElseThrow(() -> {
-                    new ProblemFinder(surroundings).bySlug(name);
-                    return new BadInput("There is no package " + name + ".");
+    private Job job(CheckTarget target, ProofCache proofs) {
+        Optional<String> key = target.inputs().flatMap(proofs::key);
+        Optional<Checked> remembered = again ? Optional.empty() : key.flatMap(proofs::find);
+        if (remembered.isPresent()) {
+            return new Job(target, _ -> remembered.get());
+        }
+        target.chosen().run();
+        CheckDepth depth = solutionsOnly ? CheckDepth.SOLUTIONS : CheckDepth.PROOF;
+        boolean lacksMutants = noMutants && target.isProblem();
+        return new Job(
+                target,
+                progress -> {
+                    Checked checked = target.run().check(depth, progress);
+                    if (!checked.hasPassed()) {
+                        key.ifPresent(proofs::forget);
+                    } else if (depth == CheckDepth.PROOF && !lacksMutants && checked.isDecided()) {
+                        // The author may have saved a file while it ran.
+                        key.filter(_ -> key.equals(target.inputs().flatMap(proofs::key)))
+                                .ifPresent(same -> proofs.remember(same, checked));
+                    }
+                    return checked;
                 });
     }
 
-    private Checked checked(
-            ExerciseCheck check, Map<ExerciseId, String> badPages, ProgressLine progress)
-            throws InterruptedException {
-        Found found = new Found(List.of(), List.of());
-        Optional<ExerciseId> exercise = exercise(check);
-        if (!pagesOnly || exercise.isEmpty()) {
-            progress.detail(check.name());
-            found = check.run().check();
-        }
-        return new Checked(found.complaints(), List.of(), found.facts(), Optional.empty())
-                .withPage(exercise.map(badPages::get));
-    }
-
     /// Checks on all cores, and shows the results in order.
-    private Tally checkAll(
-            List<Path> folders,
-            List<ExerciseCheck> others,
-            SharedWorkshop shared,
-            Map<ExerciseId, String> badPages)
+    ///
+    /// @return how many failed
+    private int runAll(List<Job> jobs, Map<ExerciseId, String> badPages)
             throws InterruptedException {
         int failed = 0;
-        var names = new ArrayList<String>();
         var mutants = new ArrayList<MutationReport>();
         try (var progress = new ProgressLine(surroundings.terminal());
                 var checkers =
                         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            var checks = new ArrayList<Future<Checked>>();
-            for (Path folder : folders) {
-                Optional<String> page = problem(folder).map(badPages::get);
-                names.add(String.valueOf(folder.getFileName()));
-                checks.add(checkers.submit(() -> checked(shared, folder, progress).withPage(page)));
-            }
-            for (ExerciseCheck other : others) {
-                names.add(other.name());
-                checks.add(checkers.submit(() -> checked(other, badPages, progress)));
-            }
-            for (int i = 0; i < checks.size(); i++) {
-                Checked checked = checks.get(i).get();
+            List<Future<Checked>> results =
+                    jobs.stream()
+                            .map(job -> checkers.submit(() -> job.work().check(progress::detail)))
+                            .toList();
+            for (int i = 0; i < jobs.size(); i++) {
+                CheckTarget target = jobs.get(i).target();
+                Checked checked =
+                        results.get(i).get().withPage(target.exercise().map(badPages::get));
                 progress.erase();
-                show(names.get(i), checked);
-                failed += checked.complaints().isEmpty() ? 0 : 1;
+                show(target.name(), checked);
+                failed += checked.hasPassed() ? 0 : 1;
                 checked.mutants().ifPresent(mutants::add);
             }
         } catch (ExecutionException e) {
             throw new IllegalStateException("a check failed", e);
         }
         if (!mutants.isEmpty()) {
-            surroundings.terminal().out().println(summary(mutants));
+            println(summary(mutants));
         }
-        return new Tally(names.size() - failed, failed);
+        return failed;
     }
 
     private static String summary(List<MutationReport> reports) {
@@ -245,89 +219,26 @@ public final class ContentCheckCommand implements Callable<Integer> {
         return wrong.size();
     }
 
-    private List<Path> all() {
-        surroundings.catalog();
-        try (Stream<Path> entries = Files.list(surroundings.content().resolve("problems"))) {
-            return entries.filter(Files::isDirectory).sorted().toList();
-        } catch (IOException e) {
-            throw new BadInput("The content can't be read: " + e.getMessage() + ".", e);
-        }
-    }
-
-    /// The folder of a problem. Empty if the name means something else.
-    private Optional<Path> folder(String name) {
-        Path inCatalog = surroundings.content().resolve("problems").resolve(name);
-        if (Slug.isSlug(name) && Files.isDirectory(inCatalog)) {
-            return Optional.of(inCatalog);
-        }
-        Path folder = Path.of(name);
-        return Files.isDirectory(folder)
-                ? Optional.of(folder.toAbsolutePath().normalize())
-                : Optional.empty();
-    }
-
-    private Checked checked(SharedWorkshop shared, Path folder, ProgressLine progress)
-            throws InterruptedException {
-        PackageCheck.Listener listener =
-                step -> progress.detail(folder.getFileName() + ": " + step);
-        if (KattisPackage.isOne(folder)) {
-            return kattisChecked(shared, folder, listener);
-        }
-        Reading reading = ProblemPackage.read(folder);
-        if (reading.problem().isEmpty()) {
-            return Checked.broken(
-                    reading.diagnostics().stream().map(Diagnostic::toString).toList());
-        }
-        try {
-            Editorial.of(reading.problem().get());
-        } catch (IllegalArgumentException e) {
-            return Checked.broken(List.of("editorial.md: " + e.getMessage()));
-        }
-        return pagesOnly
-                ? Checked.read()
-                : Checked.of(shared.judge().check(reading.problem().get(), !noMutants, listener));
-    }
-
-    private Checked kattisChecked(
-            SharedWorkshop shared, Path folder, PackageCheck.Listener listener)
-            throws InterruptedException {
-        try {
-            KattisReport report =
-                    new KattisPackages(shared.workshop())
-                            .check(KattisPackage.read(folder), listener::step);
-            report.notes().forEach(note -> surroundings.terminal().err().println("note: " + note));
-            return new Checked(report.faults(), List.of(), List.of(), Optional.empty());
-        } catch (IOException e) {
-            return Checked.broken(List.of("the package can't be checked: " + e.getMessage()));
-        }
-    }
-
     private void show(String name, Checked checked) {
         var terminal = surroundings.terminal();
-        terminal.out()
-                .println(
-                        checked.complaints().isEmpty()
-                                ? terminal.paint().good("✓") + " " + name
-                                : terminal.paint().bad("✗") + " " + name);
-        checked.complaints()
-                .forEach(complaint ->
-                        complaint.lines().forEach(line -> terminal.out().println("    " + line)));
+        var paint = terminal.paint();
+        println((checked.hasPassed() ? paint.good("✓") : paint.bad("✗")) + " " + name);
+        checked.complaints().stream()
+                .flatMap(String::lines)
+                .forEach(line -> println("    " + line));
         checked.warnings()
-                .forEach(warning ->
-                        terminal.out()
-                                .println(
-                                        "    "
-                                                + terminal.paint().warning("warning:")
-                                                + " "
-                                                + warning));
-        checked.facts().forEach(fact -> terminal.out().println("    " + fact));
+                .forEach(warning -> println("    " + paint.warning("warning:") + " " + warning));
+        checked.facts().forEach(fact -> println("    " + fact));
         if (undeclared) {
-            checked.mutants()
-                    .ifPresent(mutants ->
-                            mutants.survivors()
-                                    .forEach(mutant -> terminal.out().print(entry(mutant))));
+            checked.mutants().stream()
+                    .flatMap(mutants -> mutants.survivors().stream())
+                    .forEach(mutant -> terminal.out().print(entry(mutant)));
         }
         terminal.out().flush();
+    }
+
+    private void println(String line) {
+        surroundings.terminal().out().println(line);
     }
 
     private static String entry(Mutant mutant) {

@@ -1,5 +1,6 @@
 package onsite.app.incident;
 
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -8,8 +9,9 @@ import java.util.Set;
 import onsite.app.practice.ExerciseCheck;
 import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.submissions.SharedWorkshop;
-import onsite.catalog.Diagnostic;
+import onsite.exercise.CheckDepth;
 import onsite.incident.drill.Drill;
+import onsite.incident.drill.Drills;
 import onsite.incident.live.Shops;
 import onsite.incident.proof.Proof;
 import onsite.workshop.Workshop;
@@ -25,31 +27,42 @@ final class DrillProofs {
         this.shared = shared;
     }
 
-    ExerciseCheck check(Drill drill) {
-        return new ExerciseCheck(
-                Incidents.id(drill).text(), () -> found(drill), () -> choose(drill));
+    ExerciseCheck check(Drill drill, Path content) {
+        return ExerciseCheck.of(
+                        Incidents.id(drill),
+                        content,
+                        Drills.FOLDER,
+                        getClass(),
+                        depth -> found(drill, depth))
+                .whenChosen(() -> choose(drill));
     }
 
     private synchronized void choose(Drill drill) {
         chosen.add(drill);
     }
 
-    private synchronized Found found(Drill drill) throws InterruptedException {
+    private synchronized Found found(Drill drill, CheckDepth depth) throws InterruptedException {
         choose(drill);
         reports.forEach(report -> chosen.remove(report.drill()));
         if (!chosen.isEmpty()) {
             Workshop workshop = shared.workshop();
             var shops = new Shops(workshop, Clock.systemUTC());
             var proof = new Proof(shops, workshop.cache().resolve("builds"));
-            reports.addAll(proof.of(List.copyOf(chosen)));
+            reports.addAll(proof.of(List.copyOf(chosen), depth));
         }
         Proof.Report report =
                 reports.stream()
                         .filter(each -> each.drill().equals(drill))
                         .findFirst()
                         .orElseThrow();
+        var complaints = new ArrayList<String>();
+        report.diagnostics().forEach(mistake -> complaints.add(mistake.toString()));
+        if (depth == CheckDepth.SOLUTIONS) { // CI relies on this, so it mustn't pass by default
+            complaints.addAll(report.undecided());
+        }
         return new Found(
-                report.diagnostics().stream().map(Diagnostic::toString).toList(),
+                complaints,
+                report.undecided(),
                 report.text().lines().skip(1).map(String::strip).toList());
     }
 }

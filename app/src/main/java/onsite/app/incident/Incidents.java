@@ -8,14 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.desk.Feature;
 import onsite.app.practice.ExerciseCheck;
-import onsite.app.practice.ExerciseCheck.Found;
 import onsite.app.practice.Exercises;
 import onsite.app.practice.LazyContent;
 import onsite.app.practice.Listing;
 import onsite.app.practice.Shelf;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedWorkshop;
-import onsite.catalog.Diagnostic;
 import onsite.catalog.TeaserFiles;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.Exercise;
@@ -50,12 +48,9 @@ public final class Incidents implements Feature {
         var proofs = new DrillProofs(shared);
         var checks = new ArrayList<ExerciseCheck>();
         for (Drill drill : read.drills().values()) {
-            checks.add(proofs.check(drill).and(teaser(content, drill)));
+            checks.add(proofs.check(drill, content.root()));
         }
-        if (!read.diagnostics().isEmpty()) {
-            List<String> mistakes = read.diagnostics().stream().map(Diagnostic::toString).toList();
-            checks.add(new ExerciseCheck(Drills.FOLDER, () -> new Found(mistakes, List.of())));
-        }
+        ExerciseCheck.unreadable(Drills.FOLDER, read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 

@@ -21,7 +21,6 @@ import onsite.app.practice.Shelf;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.web.Routes;
-import onsite.catalog.Diagnostic;
 import onsite.catalog.TeaserFiles;
 import onsite.catalog.snapshot.Content;
 import onsite.exercise.Exercise;
@@ -98,13 +97,14 @@ public final class LabExercises implements Feature {
         var checks = new ArrayList<ExerciseCheck>();
         for (Lab lab : LabOrder.of(read)) {
             checks.add(
-                    new ExerciseCheck(Task.exercise(lab).text(), () -> found(lab, shared))
-                            .and(teaser(content, lab)));
+                    ExerciseCheck.of(
+                            Task.exercise(lab),
+                            content.root(),
+                            Labs.FOLDER,
+                            getClass(),
+                            _ -> found(lab, shared)));
         }
-        if (!read.diagnostics().isEmpty()) {
-            List<String> mistakes = read.diagnostics().stream().map(Diagnostic::toString).toList();
-            checks.add(new ExerciseCheck(Labs.FOLDER, () -> new Found(mistakes, List.of())));
-        }
+        ExerciseCheck.unreadable(Labs.FOLDER, read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 

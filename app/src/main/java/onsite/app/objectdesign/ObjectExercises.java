@@ -26,10 +26,10 @@ import onsite.app.practice.Stage;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.web.Routes;
-import onsite.catalog.Diagnostic;
 import onsite.catalog.TeaserFiles;
 import onsite.catalog.interview.Questions;
 import onsite.catalog.snapshot.Content;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
@@ -132,21 +132,22 @@ public final class ObjectExercises implements Feature {
     public List<ExerciseCheck> checks(Content content, SharedWorkshop shared) {
         ObjectDesigns read = ObjectDesigns.read(content.root());
         var checks = new ArrayList<ExerciseCheck>();
-        read.designs()
-                .forEach((slug, design) ->
-                        checks.add(
-                                new ExerciseCheck(
-                                                new ExerciseId(Exercises.OBJECT, slug).text(),
-                                                () -> found(design, shared))
-                                        .and(teaser(content, slug))));
-        if (!read.diagnostics().isEmpty()) {
-            List<String> mistakes = read.diagnostics().stream().map(Diagnostic::toString).toList();
-            checks.add(new ExerciseCheck("objects", () -> new Found(mistakes, List.of())));
+        for (ObjectDesign design : read.designs().values()) {
+            var id = new ExerciseId(Exercises.OBJECT, design.slug());
+            checks.add(
+                    ExerciseCheck.of(
+                            id,
+                            content.root(),
+                            "objects",
+                            getClass(),
+                            depth -> found(design, shared, depth)));
         }
+        ExerciseCheck.unreadable("objects", read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 
-    private Found found(ObjectDesign design, SharedWorkshop shared) throws InterruptedException {
+    private Found found(ObjectDesign design, SharedWorkshop shared, CheckDepth depth)
+            throws InterruptedException {
         try (Workplace place = shared.workshop().enter(Progress.NONE)) {
             var complaints = new ArrayList<String>();
             var notes = new ArrayList<String>();
@@ -155,9 +156,11 @@ public final class ObjectExercises implements Feature {
                 String name = design.languages().size() == 1 ? "" : language.label() + ": ";
                 if (language != Language.JAVA
                         && place.languages().of(language).missing().isPresent()) {
-                    notes.add(name + "not checked, because it isn't installed");
+                    // CI relies on the solutions, so they mustn't pass by default.
+                    (depth == CheckDepth.SOLUTIONS ? complaints : notes)
+                            .add(name + "not checked, because it isn't installed");
                 } else {
-                    complaints.addAll(new DesignProof(check, place).complaints(spoken));
+                    complaints.addAll(new DesignProof(check, place, depth).complaints(spoken));
                     notes.add(name + DesignProof.contents(spoken));
                 }
             }

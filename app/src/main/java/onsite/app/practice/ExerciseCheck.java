@@ -1,44 +1,78 @@
 package onsite.app.practice;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import onsite.catalog.Diagnostic;
 import onsite.catalog.TeaserFiles;
+import onsite.exercise.CheckDepth;
+import onsite.exercise.ExerciseId;
 
-/// What `content check` does with an exercise that isn't a coding problem.
+/// The part of `content check` for one exercise that isn't a coding problem.
 ///
 /// @param name such as `object:parking-lot`
+/// @param inputs empty if this only reports files that can't be read
 /// @param chosen runs before any check does, if this is one of them. So checks that mostly wait can
 ///   run together
-public record ExerciseCheck(String name, Run run, Runnable chosen) {
-    public ExerciseCheck(String name, Run run) {
-        this(name, run, () -> {});
-    }
+public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runnable chosen) {
 
-    /// Also complains about the exercise's question and picture.
-    public ExerciseCheck and(TeaserFiles teaser) {
-        return new ExerciseCheck(
-                name,
-                () -> {
-                    Found found = run.check();
-                    var complaints = new ArrayList<>(found.complaints());
-                    teaser.diagnostics().forEach(mistake -> complaints.add(mistake.toString()));
-                    return new Found(complaints, found.facts());
-                },
-                chosen);
-    }
+    /// The exercise's files, and the code that checks them.
+    ///
+    /// @param prover the class that calls the engine. A remembered proof expires when this class
+    ///   changes, or a module that it uses
+    public record Inputs(Path folder, Class<?> prover) {}
 
     @FunctionalInterface
     public interface Run {
         /// @throws InterruptedException if Onsite is shutting down
-        Found check() throws InterruptedException;
+        Found check(CheckDepth depth) throws InterruptedException;
     }
 
     /// @param complaints what the author has to fix, in sentences
+    /// @param undecided what the computer was too busy to confirm
     /// @param facts such as how many scenarios there are
-    public record Found(List<String> complaints, List<String> facts) {
+    public record Found(List<String> complaints, List<String> undecided, List<String> facts) {
         public Found {
             complaints = List.copyOf(complaints);
+            undecided = List.copyOf(undecided);
             facts = List.copyOf(facts);
         }
+
+        public Found(List<String> complaints, List<String> facts) {
+            this(complaints, List.of(), facts);
+        }
+    }
+
+    /// Also checks the exercise's question and picture.
+    ///
+    /// @param type the folder of its type in the content, such as `labs`
+    public static ExerciseCheck of(
+            ExerciseId id, Path content, String type, Class<?> prover, Run run) {
+        Run withTeaser =
+                depth -> {
+                    Found found = run.check(depth);
+                    var complaints = new ArrayList<>(found.complaints());
+                    TeaserFiles.read(content, type, id.slug())
+                            .diagnostics()
+                            .forEach(mistake -> complaints.add(mistake.toString()));
+                    return new Found(complaints, found.undecided(), found.facts());
+                };
+        var inputs = new Inputs(content.resolve(type).resolve(id.slug().text()), prover);
+        return new ExerciseCheck(id.text(), Optional.of(inputs), withTeaser, () -> {});
+    }
+
+    /// A check that fails with these mistakes; empty if there are none.
+    ///
+    /// @param folder such as `labs`
+    public static Optional<ExerciseCheck> unreadable(String folder, List<Diagnostic> mistakes) {
+        var found = new Found(mistakes.stream().map(Diagnostic::toString).toList(), List.of());
+        return mistakes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ExerciseCheck(folder, Optional.empty(), _ -> found, () -> {}));
+    }
+
+    public ExerciseCheck whenChosen(Runnable chosen) {
+        return new ExerciseCheck(name, inputs, run, chosen);
     }
 }

@@ -16,7 +16,6 @@ import onsite.app.practice.Shelf;
 import onsite.app.store.Journal;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.web.Routes;
-import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
 import onsite.catalog.TeaserFiles;
 import onsite.catalog.snapshot.Content;
@@ -77,16 +76,12 @@ public final class SquashExercises implements Feature {
         var checks = new ArrayList<ExerciseCheck>();
         for (Squash squash : read.all()) {
             var check = new SquashCheck(squash, shared::workshop);
+            ExerciseCheck.Run run = _ -> new Found(check.mistakes(), List.of(check.contents()));
             checks.add(
-                    new ExerciseCheck(
-                                    squash.id().text(),
-                                    () -> new Found(check.mistakes(), List.of(check.contents())))
-                            .and(teaser(content, squash)));
+                    ExerciseCheck.of(
+                            squash.id(), content.root(), Squashes.FOLDER, getClass(), run));
         }
-        if (!read.diagnostics().isEmpty()) {
-            List<String> mistakes = read.diagnostics().stream().map(Diagnostic::toString).toList();
-            checks.add(new ExerciseCheck(Squashes.FOLDER, () -> new Found(mistakes, List.of())));
-        }
+        ExerciseCheck.unreadable(Squashes.FOLDER, read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 

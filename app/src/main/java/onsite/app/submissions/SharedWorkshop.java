@@ -1,6 +1,7 @@
 package onsite.app.submissions;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -103,7 +104,8 @@ public final class SharedWorkshop implements AutoCloseable {
 
     private static Judge judge(Workshop workshop) throws IOException {
         try {
-            return new Judge(workshop);
+            String shared = System.getProperty("onsite.generated");
+            return new Judge(workshop, shared == null ? workshop.cache() : Path.of(shared));
         } catch (IOException | RuntimeException | Error e) {
             workshop.close();
             throw e;

@@ -17,7 +17,6 @@ import onsite.app.store.Journal;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
-import onsite.catalog.Diagnostic;
 import onsite.catalog.TeaserFiles;
 import onsite.catalog.interview.Questions;
 import onsite.catalog.snapshot.Content;
@@ -68,19 +67,15 @@ public final class SystemDesigns implements Feature {
         DesignInterviews read = DesignInterviews.read(content.root());
         var checks = new ArrayList<ExerciseCheck>();
         for (DesignInterview interview : read.interviews().values()) {
-            checks.add(
-                    new ExerciseCheck(
-                                    new ExerciseId(KIND, interview.slug()).text(),
-                                    () ->
-                                            new Found(
-                                                    SampleProof.complaints(interview),
-                                                    List.of(SampleProof.contents(interview))))
-                            .and(teaser(content, interview.slug())));
+            ExerciseCheck.Run run =
+                    _ ->
+                            new Found(
+                                    SampleProof.complaints(interview),
+                                    List.of(SampleProof.contents(interview)));
+            var id = new ExerciseId(KIND, interview.slug());
+            checks.add(ExerciseCheck.of(id, content.root(), "designs", getClass(), run));
         }
-        if (!read.diagnostics().isEmpty()) {
-            List<String> mistakes = read.diagnostics().stream().map(Diagnostic::toString).toList();
-            checks.add(new ExerciseCheck("designs", () -> new Found(mistakes, List.of())));
-        }
+        ExerciseCheck.unreadable("designs", read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 

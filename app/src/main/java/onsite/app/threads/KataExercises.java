@@ -19,9 +19,9 @@ import onsite.app.store.Journal;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.text.Words;
 import onsite.app.web.Routes;
-import onsite.catalog.Diagnostic;
 import onsite.catalog.TeaserFiles;
 import onsite.catalog.snapshot.Content;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
@@ -88,24 +88,24 @@ public final class KataExercises implements Feature {
         Katas read = Katas.read(content.root());
         var checks = new ArrayList<ExerciseCheck>();
         for (Kata kata : read.katas().values()) {
+            var id = new ExerciseId(KIND, kata.slug());
             checks.add(
-                    new ExerciseCheck(
-                                    new ExerciseId(KIND, kata.slug()).text(),
-                                    () -> found(content, kata, shared))
-                            .and(teaser(content, kata.slug())));
+                    ExerciseCheck.of(
+                            id,
+                            content.root(),
+                            "threads",
+                            getClass(),
+                            depth -> found(content, kata, shared, depth)));
         }
-        if (!read.diagnostics().isEmpty()) {
-            List<String> mistakes = read.diagnostics().stream().map(Diagnostic::toString).toList();
-            checks.add(new ExerciseCheck("threads", () -> new Found(mistakes, List.of())));
-        }
+        ExerciseCheck.unreadable("threads", read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 
-    private static Found found(Content content, Kata kata, SharedWorkshop shared)
+    private static Found found(Content content, Kata kata, SharedWorkshop shared, CheckDepth depth)
             throws InterruptedException {
         try (Workplace place = shared.workshop().enter(Progress.NONE)) {
             return new Found(
-                    KataCheck.mistakes(place, kata, Katas.folder(content.root(), kata)),
+                    KataCheck.mistakes(place, kata, Katas.folder(content.root(), kata), depth),
                     List.of(KataCheck.contents(kata)));
         } catch (IOException e) {
             return new Found(List.of("The kata can't be run: " + e.getMessage()), List.of());

@@ -110,7 +110,7 @@ class ContentCommandTest {
 
     @Test
     void mutantsCanBeLeftOut() {
-        Ran ran = run(CONTENT, "content", "check", "--no-mutants", "two-sum");
+        Ran ran = run(CONTENT, "content", "check", "--again", "--no-mutants", "two-sum");
 
         assertThat(ran.out()).endsWith("\n1 passed, 0 failed\n").doesNotContain("mutants");
         assertThat(ran.exit()).isZero();

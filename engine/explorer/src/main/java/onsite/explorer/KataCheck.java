@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import onsite.exercise.CheckDepth;
 import onsite.workshop.Workplace;
 
 /// Judges every version of a kata that its author wrote: those in `correct/` have to pass, and
@@ -40,15 +41,19 @@ public final class KataCheck {
     }
 
     /// Everything that is wrong with a kata, each with what the judge found.
-    public static List<String> mistakes(Workplace place, Kata kata, Path folder)
+    ///
+    /// @param depth for `SOLUTIONS`, only the reference in each language runs: all versions of all
+    ///   katas take longer than CI has
+    public static List<String> mistakes(Workplace place, Kata kata, Path folder, CheckDepth depth)
             throws IOException, InterruptedException {
         var mistakes = new ArrayList<String>();
         for (Kata translation : kata.translations()) {
             Path own = folder.resolve(translation.language().id());
-            mistakes.addAll(mistakes(place, translation, own));
+            mistakes.addAll(mistakes(place, translation, own, depth));
         }
         mistake(folder).ifPresent(mistakes::add);
-        for (String file : files(folder)) {
+        String reference = "correct/reference." + kata.language().extension();
+        for (String file : depth == CheckDepth.PROOF ? files(folder) : List.of(reference)) {
             Version version = judge(place, kata, folder, file, 1);
             version.mistake()
                     .ifPresent(mistake ->

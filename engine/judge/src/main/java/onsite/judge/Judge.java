@@ -1,6 +1,7 @@
 package onsite.judge;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -54,6 +55,12 @@ public final class Judge implements AutoCloseable {
     /// @param workshop stays open when this is closed
     /// @throws IOException if the cache folder can't be used
     public Judge(Workshop workshop) throws IOException {
+        this(workshop, workshop.cache());
+    }
+
+    /// @param generated the folder for generated tests and measured limits. Judges on one computer
+    ///   may share it
+    public Judge(Workshop workshop, Path generated) throws IOException {
         this.workshop = workshop;
         this.sandbox = workshop.sandbox();
         this.authors = new Authors(workshop.compiler(), workshop.jdk());
@@ -63,9 +70,9 @@ public final class Judge implements AutoCloseable {
         var checker = new AnswerChecker(authors);
         var reference = new AcceptedSolutions(languages, runner, checker);
         String harness = workshop.jdk().harnessVersion();
-        var tests = new TestSets(workshop.cache(), harness, authors, reference::answer);
+        var tests = new TestSets(generated, harness, authors, reference::answer);
         reference.use(tests);
-        var limits = new CpuLimits(workshop.cache(), harness, reference::slowestMicros);
+        var limits = new CpuLimits(generated, harness, reference::slowestMicros);
         this.preparation = new Preparation(workshop, tests, authors, reference, limits);
         var explanations =
                 new Explanations(
@@ -188,6 +195,12 @@ public final class Judge implements AutoCloseable {
     public PackageReport check(Problem problem, boolean mutants, PackageCheck.Listener listener)
             throws InterruptedException {
         return packages.check(problem, mutants, listener);
+    }
+
+    /// Judges a package's accepted solutions and its wrong answers, and nothing that is slow.
+    public PackageReport checkSolutions(Problem problem, PackageCheck.Listener listener)
+            throws InterruptedException {
+        return packages.checkSolutions(problem, listener);
     }
 
     public Toolchain toolchain(Language language) {

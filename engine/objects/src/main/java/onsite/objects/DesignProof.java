@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.Progress;
 import onsite.objects.DesignStage.Wrong;
 import onsite.objects.StageResult.Failure;
@@ -11,7 +12,10 @@ import onsite.workshop.Workplace;
 
 /// Runs everything that a design comes with: its good and its tangled solution have to pass every
 /// stage, and each wrong one has to fail in a scenario of its own stage.
-public record DesignProof(StageCheck check, Workplace place) {
+///
+/// @param depth for `SOLUTIONS`, failing scenarios aren't shortened, and in Python and Go, only the
+///   reference runs
+public record DesignProof(StageCheck check, Workplace place, CheckDepth depth) {
 
     /// Proves the design in one language: Java, unless it comes from [ObjectDesign#in].
     ///
@@ -25,10 +29,13 @@ public record DesignProof(StageCheck check, Workplace place) {
                             + "stage "
                             + stage.number()
                             + ": ";
+            passing(stage, stage.reference(), where + "the solution", complaints);
             if (stage.translation().isPresent()) {
+                if (depth == CheckDepth.SOLUTIONS) {
+                    continue;
+                }
                 starting(stage, stage.translation().get().starter(), where, complaints);
             }
-            passing(stage, stage.reference(), where + "the solution", complaints);
             if (!stage.tangled().isEmpty()) {
                 passing(stage, stage.tangled(), where + "the tangled solution", complaints);
             }
@@ -50,7 +57,7 @@ public record DesignProof(StageCheck check, Workplace place) {
 
     private StageResult run(DesignStage stage, Map<String, String> files)
             throws IOException, InterruptedException {
-        return stage.translation().isPresent()
+        return stage.translation().isPresent() || depth == CheckDepth.SOLUTIONS
                 ? check.verdict(place, stage, files)
                 : check.check(place, stage, files, _ -> {}, Progress.NONE);
     }

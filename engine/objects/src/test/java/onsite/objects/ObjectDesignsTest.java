@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.Language;
 import onsite.exercise.Progress;
 import onsite.exercise.Scope;
@@ -24,11 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs every design in the content folder. With `DESIGN=parking-lot` in the environment, it runs
-/// only that one.
+/// The judge of object designs. `onsite content check` runs the solutions of every design.
 @Tag("slow")
 @Timeout(300)
 class ObjectDesignsTest {
@@ -41,19 +38,18 @@ class ObjectDesignsTest {
 
     @BeforeAll
     static void open() throws Exception {
-        workshop = Workshop.open(WorkshopSettings.in(cache).forOneIn(Language.JAVA));
+        Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
+        workshop =
+                Workshop.open(
+                        WorkshopSettings.in(cache)
+                                .withToolchains(toolchains)
+                                .forOneIn(Language.JAVA));
         place = workshop.enter(Progress.NONE);
     }
 
     @AfterAll
     static void close() {
         workshop.close();
-    }
-
-    static Stream<ObjectDesign> designs() {
-        String only = System.getenv().getOrDefault("DESIGN", "");
-        return ALL.designs().values().stream()
-                .filter(design -> only.isEmpty() || design.slug().toString().equals(only));
     }
 
     private static ObjectDesign design(String slug) {
@@ -68,12 +64,6 @@ class ObjectDesignsTest {
     void haveNoMistake() {
         assertThat(ALL.diagnostics()).isEmpty();
         assertThat(ALL.designs()).isNotEmpty();
-    }
-
-    @ParameterizedTest(name = "{index}")
-    @MethodSource("designs")
-    void solutionsPassAndWrongOnesFailInTheirStage(ObjectDesign design) throws Exception {
-        assertThat(new DesignProof(CHECK, place).complaints(design)).as(design.name()).isEmpty();
     }
 
     @Test
@@ -110,7 +100,7 @@ class ObjectDesignsTest {
                         stage.play(),
                         stage.scenarios(),
                         wrong);
-        return new DesignProof(CHECK, place)
+        return new DesignProof(CHECK, place, CheckDepth.PROOF)
                 .complaints(
                         new ObjectDesign(
                                 design.slug(),

@@ -46,6 +46,7 @@ public final class LoopDraw {
     private final LoopRequest request;
     private final Chance chance;
     private final List<Exercise> exercises;
+    private final List<Theme> themes;
     private final Predicate<ExerciseId> done;
     private final Map<ExerciseId, Frequency> frequencies = new HashMap<>();
     private final Set<ExerciseId> taken = new HashSet<>();
@@ -61,7 +62,7 @@ public final class LoopDraw {
         // In an order of their own, so that the one in which they are handed in does not matter.
         this.exercises = exercises.stream().sorted(Comparator.comparing(Exercise::id)).toList();
         this.done = done;
-        exercises.forEach(exercise -> frequencies.put(exercise.id(), frequency(exercise, themes)));
+        this.themes = themes;
     }
 
     /// @param exercises in any order; may be few, or none
@@ -87,7 +88,7 @@ public final class LoopDraw {
         return new LoopDraw(request, exercises, themes, done).round(round.number(), round.round());
     }
 
-    private Frequency frequency(Exercise exercise, List<Theme> themes) {
+    private Frequency frequency(Exercise exercise) {
         return themes.stream()
                 .filter(theme -> exercise.rounds().contains(theme.round()))
                 .filter(theme -> exercise.topics().contains(theme.id()))
@@ -224,7 +225,7 @@ public final class LoopDraw {
         int likings = named ? NAMED : topicNamed ? TOPIC_NAMED : 1;
         int frequency =
                 asked(
-                        frequencies.getOrDefault(exercise.id(), Frequency.MEDIUM),
+                        frequencies.computeIfAbsent(exercise.id(), _ -> frequency(exercise)),
                         named || topicNamed);
         int repeated = groups.getOrDefault(exercise.group(), 0);
         int weight = WEIGHT * likings * frequency;

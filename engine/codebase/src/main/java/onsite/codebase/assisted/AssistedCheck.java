@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.codebase.assisted.TestRun.Result;
 import onsite.codebase.assisted.TestRun.Source;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.Progress;
 import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
@@ -32,13 +33,19 @@ public final class AssistedCheck {
         this.exercise = exercise;
     }
 
-    public static Proof of(Assisted exercise, Workshop workshop) throws InterruptedException {
+    /// @param depth for `SOLUTIONS`, only the reference solution of each stage runs
+    public static Proof of(Assisted exercise, Workshop workshop, CheckDepth depth)
+            throws InterruptedException {
         var check = new AssistedCheck(exercise);
         check.read();
         if (check.mistakes.isEmpty()) {
             try (Workplace place = workshop.enter(Progress.NONE)) {
                 place.stepAside();
-                check.run(new Tester(exercise, place));
+                var tester = new Tester(exercise, place);
+                switch (depth) {
+                    case SOLUTIONS -> check.runSolutions(tester);
+                    case PROOF -> check.run(tester);
+                }
             } catch (IOException e) {
                 check.mistakes.add("Onsite couldn't run the program: " + e.getMessage());
             }
@@ -101,6 +108,13 @@ public final class AssistedCheck {
             proposal.applyTo(exercise.solved(proposal.stage() - 1));
         } catch (IllegalArgumentException e) {
             mistakes.add(id + e.getMessage());
+        }
+    }
+
+    private void runSolutions(Tester tester) throws IOException, InterruptedException {
+        for (int stage = 1; stage <= exercise.stages(); stage++) {
+            TestRun run = all(tester, exercise.solved(stage), stage);
+            claim(run.allPassed(), "stage " + stage + ": the reference solution passes", run);
         }
     }
 

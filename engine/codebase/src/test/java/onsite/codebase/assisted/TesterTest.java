@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.codebase.assisted.Assisted.Code;
 import onsite.codebase.assisted.TestRun.Result;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Language;
 import onsite.exercise.Progress;
@@ -188,7 +189,7 @@ final class TesterTest {
                         proposal("not-wrong", "n + n", "of 3"),
                         proposal("obvious", "n", "of 3"),
                         proposal("another-test", "min(2 * n, 6)", "of 3"));
-        assertThat(AssistedCheck.of(exercise, workshop).mistakes())
+        assertThat(AssistedCheck.of(exercise, workshop, CheckDepth.PROOF).mistakes())
                 .extracting(mistake -> mistake.split(": ", -1)[1])
                 .containsExactly("not-right", "not-wrong", "obvious", "another-test");
     }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import onsite.catalog.Diagnostic;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.Slug;
 import onsite.incident.drill.Drill;
 import onsite.incident.drill.Effect;
@@ -103,7 +105,10 @@ public final class Proof {
     }
 
     /// Takes several minutes, and hardly longer for many drills than for one.
-    public List<Report> of(List<Drill> drills) throws InterruptedException {
+    ///
+    /// @param depth for `SOLUTIONS`, a drill gets one shop: the pager has to ring, and the first
+    ///   repair has to work
+    public List<Report> of(List<Drill> drills, CheckDepth depth) throws InterruptedException {
         ExecutorService threads =
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofPlatform().daemon().name("proof-", 1).factory());
@@ -112,12 +117,16 @@ public final class Proof {
             // First runs are the longest, so all of them start before the others.
             for (boolean first : List.of(true, false)) {
                 for (Drill drill : drills) {
-                    List<List<Remedy>> all = runs(drill);
+                    List<List<Remedy>> all =
+                            depth == CheckDepth.PROOF
+                                    ? runs(drill)
+                                    : List.of(List.of(repair(drill)));
+                    boolean looks = first && depth == CheckDepth.PROOF;
                     for (List<Remedy> run :
                             first ? all.subList(0, 1) : all.subList(1, all.size())) {
                         awaitPlace();
                         runs.computeIfAbsent(drill.slug(), _ -> new ArrayList<>())
-                                .add(threads.submit(() -> proveInPlace(drill, run, first)));
+                                .add(threads.submit(() -> proveInPlace(drill, run, looks)));
                     }
                 }
             }
@@ -135,6 +144,12 @@ public final class Proof {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /// The first action that removes the cause, or else the one that helps most.
+    private static Remedy repair(Drill drill) {
+        return Collections.max(
+                drill.remedies(), Comparator.comparingInt(each -> ORDER.indexOf(each.effect())));
     }
 
     /// A run ends with an action that fixes the incident, or that changes it and can't be undone.

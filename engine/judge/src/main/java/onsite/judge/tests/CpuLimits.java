@@ -48,8 +48,9 @@ public final class CpuLimits {
         this.measurement = measurement;
     }
 
-    /// The cache may move to another machine, which needs its own limits.
-    private static String processor() {
+    /// A hash of the processor's model. A cache may move to another machine, which needs its own
+    /// measurements.
+    public static String processor() {
         try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"))) {
             return Integer.toHexString(
                     lines.filter(line -> line.startsWith("model") || line.startsWith("CPU"))

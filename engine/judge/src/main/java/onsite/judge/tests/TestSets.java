@@ -4,10 +4,12 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import onsite.exercise.Example;
@@ -69,7 +72,11 @@ public final class TestSets {
             known = remembered(key);
             if (known == null) {
                 Path file = folder.resolve(key + ".gz");
-                known = Files.exists(file) ? read(file) : made(problem, file);
+                try {
+                    known = read(file);
+                } catch (NoSuchFileException _) {
+                    known = made(problem, file);
+                }
                 inMemory.put(key, new SoftReference<>(known));
             }
             return known;
@@ -174,12 +181,20 @@ public final class TestSets {
         }
     }
 
+    /// Somebody waits while tests are written, and the usual level takes several times as long.
+    private static final class FastGzip extends GZIPOutputStream {
+        FastGzip(OutputStream out) throws IOException {
+            super(out, 1 << 16);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
+
     private static void write(List<TestCase> tests, Path file) throws IOException {
         Path unfinished = Files.createTempFile(file.getParent(), "tests", ".tmp");
         try (var out =
                 new BufferedWriter(
                         new OutputStreamWriter(
-                                new GZIPOutputStream(Files.newOutputStream(unfinished)),
+                                new FastGzip(Files.newOutputStream(unfinished)),
                                 StandardCharsets.UTF_8))) {
             for (TestCase test : tests) {
                 out.append(test.kind().name()).append('\n');

@@ -72,7 +72,6 @@ public final class PackageCheck {
         var faults = new ArrayList<String>();
         var warnings = new ArrayList<String>();
         var costs = new EnumMap<Language, SolutionCost>(Language.class);
-        var accepted = new LinkedHashMap<PackagedSubmission, Judgement>();
         Optional<MutationReport> mutation = Optional.empty();
         List<PackagedSubmission> submissions = PackagedSubmission.list(problem.directory());
         int testCount = 0;
@@ -95,22 +94,8 @@ public final class PackageCheck {
                 warnings.add("statement.md says '" + word + "', which gives the answer away");
             }
             bans(problem, faults);
-            listener.step("limits");
-            var judged = new HashMap<PackagedSubmission, Judgement>();
-            measureLimits(problem, submissions, judged);
-            for (PackagedSubmission submission : submissions) {
-                if (!AcceptedSolutions.isBruteForce(submission)) {
-                    listener.step(problem.directory().relativize(submission.file()).toString());
-                    verdict(
-                                    problem,
-                                    submission,
-                                    Optional.ofNullable(judged.get(submission)),
-                                    costs,
-                                    faults)
-                            .filter(judgement -> judgement.verdict() == Verdict.ACCEPTED)
-                            .ifPresent(judgement -> accepted.put(submission, judgement));
-                }
-            }
+            Map<PackagedSubmission, Judgement> accepted =
+                    judgeAll(problem, submissions, listener, costs, faults);
             listener.step("growth");
             faults.addAll(growthClaim.contradictions(problem, accepted));
             costs.values().stream()
@@ -144,6 +129,65 @@ public final class PackageCheck {
                 submissions.size(),
                 List.copyOf(costs.values()),
                 mutation);
+    }
+
+    /// Judges the accepted solutions and the wrong answers. Leaves out what takes most of a proof's
+    /// time: slow programs, the brute force, growth and mutants.
+    public PackageReport checkSolutions(Problem problem, Listener listener)
+            throws InterruptedException {
+        var faults = new ArrayList<String>();
+        var costs = new EnumMap<Language, SolutionCost>(Language.class);
+        List<PackagedSubmission> all = PackagedSubmission.list(problem.directory());
+        List<PackagedSubmission> quick =
+                all.stream()
+                        .filter(each -> each.expected() != Verdict.TIME_LIMIT_EXCEEDED)
+                        .toList();
+        presence(all, faults);
+        int testCount = 0;
+        try {
+            listener.step("tests");
+            testCount = tests.of(problem).size();
+            judgeAll(problem, quick, listener, costs, faults);
+        } catch (PackageFault e) {
+            faults.add(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            faults.add("could not be checked: " + e.getMessage());
+        }
+        return new PackageReport(
+                faults,
+                List.of(),
+                testCount,
+                quick.size(),
+                List.copyOf(costs.values()),
+                Optional.empty());
+    }
+
+    /// @return the judgements of those that were accepted
+    private Map<PackagedSubmission, Judgement> judgeAll(
+            Problem problem,
+            List<PackagedSubmission> submissions,
+            Listener listener,
+            Map<Language, SolutionCost> costs,
+            List<String> faults)
+            throws IOException, InterruptedException, PackageFault {
+        listener.step("limits");
+        var judged = new HashMap<PackagedSubmission, Judgement>();
+        measureLimits(problem, submissions, judged);
+        var accepted = new LinkedHashMap<PackagedSubmission, Judgement>();
+        for (PackagedSubmission submission : submissions) {
+            if (!AcceptedSolutions.isBruteForce(submission)) {
+                listener.step(problem.directory().relativize(submission.file()).toString());
+                verdict(
+                                problem,
+                                submission,
+                                Optional.ofNullable(judged.get(submission)),
+                                costs,
+                                faults)
+                        .filter(judgement -> judgement.verdict() == Verdict.ACCEPTED)
+                        .ifPresent(judgement -> accepted.put(submission, judgement));
+            }
+        }
+        return accepted;
     }
 
     private void examples(Problem problem, List<TestCase> cases, List<String> faults)

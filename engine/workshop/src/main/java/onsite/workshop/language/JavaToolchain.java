@@ -131,7 +131,10 @@ public final class JavaToolchain {
                         sandbox.start(
                                 confinement(
                                         "AuthorWorker",
-                                        List.of("-Xmx" + AUTHOR_HEAP_BYTES, "-XX:+UseSerialGC"),
+                                        List.of(
+                                                "-Xmx" + AUTHOR_HEAP_BYTES,
+                                                "-XX:+UseSerialGC",
+                                                "-XX:TieredStopAtLevel=1"),
                                         AUTHOR_HEAP_BYTES + OVERHEAD_BYTES,
                                         THREADS_OF_A_JVM)),
                 "test author's");

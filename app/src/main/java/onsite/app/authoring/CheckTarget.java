@@ -1,0 +1,52 @@
+package onsite.app.authoring;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import onsite.app.practice.ExerciseCheck;
+import onsite.exercise.CheckDepth;
+import onsite.exercise.ExerciseId;
+
+/// One line of `content check`: an exercise, a package outside the catalog, or unreadable files.
+///
+/// @param exercise whose page has to open; empty if there is no page
+/// @param inputs empty if a pass can't be remembered
+/// @param chosen see [ExerciseCheck#chosen]
+/// @param read only reads the files
+record CheckTarget(
+        String name,
+        Optional<ExerciseId> exercise,
+        Optional<ExerciseCheck.Inputs> inputs,
+        Runnable chosen,
+        Read read,
+        Run run) {
+
+    interface Read {
+        Checked check(Consumer<String> progress) throws InterruptedException;
+    }
+
+    interface Run {
+        Checked check(CheckDepth depth, Consumer<String> progress) throws InterruptedException;
+    }
+
+    static CheckTarget of(ExerciseCheck check) {
+        Run run =
+                (depth, progress) -> {
+                    progress.accept(check.name());
+                    return Checked.of(check.run().check(depth));
+                };
+        return new CheckTarget(
+                check.name(),
+                check.inputs().map(_ -> ExerciseId.of(check.name())),
+                check.inputs(),
+                check.chosen(),
+                progress ->
+                        check.inputs().isPresent()
+                                ? Checked.read()
+                                : run.check(CheckDepth.PROOF, progress),
+                run);
+    }
+
+    boolean isProblem() {
+        return inputs.filter(it -> it.prover() == ProblemChecks.class).isPresent();
+    }
+}

@@ -1,0 +1,71 @@
+package onsite.app.authoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import onsite.app.lab.LabExercises;
+import onsite.app.practice.ExerciseCheck.Inputs;
+import onsite.app.systemdesign.SystemDesigns;
+import onsite.exercise.Language;
+import onsite.workshop.Environment;
+import onsite.workshop.language.Toolchain;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProofCacheTest {
+    @TempDir private Path cache;
+    @TempDir private Path exercise;
+
+    private ProofCache on(String sandbox, String go) {
+        var toolchain = Toolchain.found(Language.GO, go, Path.of("go"));
+        return new ProofCache(
+                cache,
+                new Environment(sandbox, true, List.of(toolchain), List.of()),
+                Clock.systemUTC());
+    }
+
+    private String key(ProofCache proofs, Class<?> prover) {
+        return proofs.key(new Inputs(exercise, prover)).orElseThrow();
+    }
+
+    @Test
+    void theKeyChangesWithEverythingThatAProofDependsOn() throws IOException {
+        Path file = Files.writeString(exercise.resolve("a.txt"), "one");
+        ProofCache proofs = on("bubblewrap", "1.26");
+        String first = key(proofs, SystemDesigns.class);
+        assertThat(key(on("bubblewrap", "1.26"), SystemDesigns.class)).isEqualTo(first);
+
+        String otherCode = key(proofs, ProblemChecks.class);
+        String otherSandbox = key(on("none", "1.26"), SystemDesigns.class);
+        String otherGo = key(on("bubblewrap", "1.27"), SystemDesigns.class);
+        Files.writeString(file, "two");
+        String edited = key(proofs, SystemDesigns.class);
+        Files.move(file, exercise.resolve("b.txt"));
+        String renamed = key(proofs, SystemDesigns.class);
+
+        assertThat(List.of(first, otherCode, otherSandbox, otherGo, edited, renamed))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aProofDependsOnTheModulesThatItReachesAndOnNoOthers() throws IOException {
+        assertThat(new ProverCode().modules(LabExercises.class).toString())
+                .contains("engine/labs/", "engine/linearizability/", "engine/harness/")
+                .doesNotContain("engine/career/", "engine/judge/");
+    }
+
+    @Test
+    void aDamagedNoteIsNoProof() throws IOException {
+        ProofCache proofs = on("bubblewrap", "1.26");
+        proofs.remember("key", Checked.passed(List.of("slow"), List.of("3 tests")));
+        assertThat(proofs.find("key").orElseThrow().warnings()).containsExactly("slow");
+
+        Files.writeString(cache.resolve("key"), "{\"day\":");
+
+        assertThat(proofs.find("key")).isEmpty();
+    }
+}
