@@ -43,9 +43,12 @@
     <javac.warnings>-Werror</javac.warnings>
     <!-- 2 where tests mostly wait for other processes -->
     <test.processes>1</test.processes>
-    <!-- compiled toolchains are shared by the tests of app and browser, which start many servers -->
-    <!-- no test runs long enough for the slower compiler to pay off -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Donsite.toolchains=${session.executionRootDirectory}/target/toolchains --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</test.jvm>
+    <templates.phase>process-classes</templates.phase>
+    <test.reports>${project.build.directory}/surefire-reports</test.reports>
+    <!-- all tests share compiled toolchains and generated tests -->
+    <!-- 4 where tests compute long enough for the slower compiler to pay off -->
+    <test.tier>1</test.tier>
+    <test.jvm>-XX:TieredStopAtLevel=${test.tier} -XX:+UseSerialGC -Donsite.toolchains=${session.executionRootDirectory}/target/toolchains -Donsite.generated=${session.executionRootDirectory}/target/generated -XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -106,6 +109,7 @@
           <configuration>
             <argLine>${test.jvm}</argLine>
             <forkCount>${test.processes}</forkCount>
+            <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -164,7 +168,10 @@
     <!-- The developers' checks. Building Onsite doesn't need them, and takes a quarter of the time without. -->
     <profile>
       <id>lint</id>
+      <properties><templates.phase>none</templates.phase></properties>
       <build>
+        <!-- Maven wouldn't compile a class again just to lint it. -->
+        <directory>${project.basedir}/target/lint</directory>
         <pluginManagement>
           <plugins>
             <plugin>
@@ -187,20 +194,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-        <plugins>
-          <!-- Maven doesn't compile a class again just to lint it. So ./check deletes classes that are newer than this file. -->
-          <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>linted</id>
-                <phase>process-test-classes</phase>
-                <goals><goal>run</goal></goals>
-                <configuration><target><touch file="${project.build.directory}/linted" mkdirs="true"/></target></configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
   </profiles>

@@ -125,7 +125,7 @@
         <executions>
           <execution>
             <id>templates</id>
-            <phase>process-classes</phase>
+            <phase>${templates.phase}</phase>
             <goals><goal>precompile</goal></goals>
             <configuration>
               <sourceDirectory>${project.basedir}/src/main/java/onsite/app</sourceDirectory>

@@ -28,6 +28,7 @@ package_of() {
         pacman:jdk) echo "jdk$jdk_needed-openjdk" ;;
         apk:jdk) echo "openjdk$jdk_needed-jdk" ;;
         brew:jdk) echo "openjdk@$jdk_needed" ;;
+        apt-get:chromium) echo chromium-headless-shell ;;
         apt-get:go) echo golang-go ;;
         dnf:go) echo golang ;;
         dnf:ffmpeg) echo ffmpeg-free ;;
@@ -87,29 +88,34 @@ provide() {
     return $provided
 }
 
-# Installs those of the programs that are missing, as far as provide can. `engines` are the servers for
-# systems that run with real engines; without them, those tests are skipped. Ends the script without a
-# JDK or Maven.
+# Ends the script unless a JDK and Maven are there. Installs nothing.
+require_build_tools() {
+    find_jdk && command -v mvn >/dev/null && return 0
+    say "Building needs JDK $jdk_needed and Maven. ./onsite tells you how to get them."
+    exit 2
+}
+
+# Installs those of the programs that are missing, as far as provide can, and fails if any is left.
+# `engines` are PostgreSQL, Redis and RabbitMQ.
 provide_for_tests() {
     lacking=
     for program in "$@"; do
         case $program in
             jdk) find_jdk 2>/dev/null ;;
             maven) command -v mvn ;;
-            bubblewrap) command -v bwrap ;;
+            bubblewrap) [ "$(uname -s)" != Linux ] || command -v bwrap ;;
+            chromium) command -v chromium-headless-shell || { [ "$(id -u)" != 0 ] && command -v chromium; } ;;
+            python3-venv) python3 -c 'import ensurepip' 2>/dev/null ;;
             engines)
-                [ "$(package_manager)" = apt-get ] || continue
                 ls /usr/lib/postgresql/*/bin/initdb 2>/dev/null || lacking="$lacking postgresql"
                 command -v redis-server || lacking="$lacking redis-server"
                 /usr/bin/python3 -c 'import redis' 2>/dev/null || lacking="$lacking python3-redis"
-                command -v rabbitmq-server || lacking="$lacking rabbitmq-server" ;;
+                [ -x /usr/lib/rabbitmq/bin/rabbitmq-server ] || lacking="$lacking rabbitmq-server" ;;
             *) command -v "$program" ;;
         esac >/dev/null || lacking="$lacking $program"
     done
-    [ -n "$lacking" ] || return 0
     # shellcheck disable=SC2086
-    provide $lacking || say "Without them, some tests fail."
-    { find_jdk && command -v mvn >/dev/null; } || exit 2
+    [ -z "$lacking" ] || { provide $lacking && find_jdk; }
 }
 
 # Asks whether to download a JDK, if there is a terminal to ask in.
@@ -154,7 +160,7 @@ provide_model_file() {
         mv "$1/$4.part" "$1/$4"
     else
         rm -f "$1/$4.part"
-        say "$2/$4 didn't arrive intact, so the tests that need it fail."
+        say "$2/$4 didn't arrive intact. Check your connection, and try again."
         return 1
     fi
 }
@@ -163,15 +169,17 @@ provide_model_file() {
 provide_models_for_tests() {
     grep -v '^#' engine/listening/src/main/resources/onsite/listening/models/files.txt |
         while read -r model repository revision file _ checksum; do
-            provide_model_file "target/models/$model" "$repository" "$revision" "$file" "$checksum" || true
-        done
+            provide_model_file "target/models/$model" "$repository" "$revision" "$file" "$checksum" || exit 1
+        done || return 1
     chat=target/models/chat
     if [ ! -x $chat/server/bin/llama-server ] && ! command -v llama-server >/dev/null; then
         say "installing llama.cpp"
-        micromamba create -q -y -p "$PWD/$chat/server" -c conda-forge 'llama.cpp=*=cpu*' >/dev/null ||
-            say "Install llama.cpp or micromamba. Without them, one test fails."
+        micromamba create -q -y -p "$PWD/$chat/server" -c conda-forge 'llama.cpp=*=cpu*' >/dev/null || {
+            say "A test needs llama.cpp. Install it, or micromamba, which can."
+            return 1
+        }
     fi
-    [ -f $chat/model.gguf ] || provide_chat_model || say "Without the language model, one test fails."
+    [ -f $chat/model.gguf ] || provide_chat_model
 }
 
 provide_chat_model() {

@@ -6,7 +6,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 say() { echo "packages: $*" >&2; }
 . scripts/jdk.sh
 . scripts/install.sh
-provide_for_tests jdk maven bubblewrap python3 go zip
+provide_for_tests jdk maven bubblewrap python3 go zip || exit 2
 
 work=$(mktemp -d)
 installed=

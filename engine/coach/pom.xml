@@ -8,6 +8,9 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>coach</artifactId>
+  <properties>
+    <test.tier>4</test.tier>
+  </properties>
   <dependencies>
     <dependency><groupId>onsite</groupId><artifactId>exercise</artifactId></dependency>
     <dependency><groupId>onsite</groupId><artifactId>catalog</artifactId><scope>test</scope></dependency>

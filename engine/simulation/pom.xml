@@ -8,6 +8,9 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>simulation</artifactId>
+  <properties>
+    <test.tier>4</test.tier>
+  </properties>
   <dependencies>
     <dependency><groupId>onsite</groupId><artifactId>catalog</artifactId></dependency>
   </dependencies>

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A data folder on a disk of its own that fills up. Needs the right to mount one.
 @Tag("slow")
 @Timeout(180)
+@Tag("root")
 class FullDiskTest {
     /// Large enough that what the log of SQLite has left can't take many of them.
     private static final String LARGE = "# " + "x".repeat(200_000) + "\n";

@@ -360,7 +360,7 @@ class OwnModelTest {
     private static Process llama(int port) throws IOException {
         Path folder = TestModels.FOLDER.resolve("chat");
         Path own = folder.resolve("server/bin/llama-server");
-        assertThat(folder.resolve("model.gguf")).as("./check fetches it").exists();
+        assertThat(folder.resolve("model.gguf")).as("./check install fetches it").exists();
         String options = "--host 127.0.0.1 --threads 1 --ctx-size 4096 --parallel 1 --temp 0";
         var builder = new ProcessBuilder(Files.exists(own) ? own.toString() : "llama-server");
         builder.command().addAll(List.of("--model", folder.resolve("model.gguf").toString()));

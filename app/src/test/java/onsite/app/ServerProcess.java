@@ -38,6 +38,7 @@ record ServerProcess(Process process, String address) implements AutoCloseable {
         command.add("--enable-native-access=ALL-UNNAMED");
         command.add("-Donsite.content=" + TestContent.FEW);
         command.add("-Donsite.toolchains=" + System.getProperty("onsite.toolchains"));
+        command.add("-Donsite.generated=" + System.getProperty("onsite.generated"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(options);
         command.add("onsite.app.Main");

@@ -14,12 +14,11 @@ import onsite.exercise.Problem;
 public final class TestContent {
     /// A few exercises of each kind, for slow tests and for those that start the program.
     ///
-    /// The build copies them from `src/test/catalog`, most of which are links into `content`. So
-    /// `./check` repeats slow tests only after changes to these exercises. To use another one, add
-    /// a link.
+    /// The build copies them from `src/test/catalog`, most of which are links into `content`. To
+    /// use another one, add a link.
     public static final Path FEW = Path.of("target/test-classes/catalog").toAbsolutePath();
 
-    /// Everything in `content`, for fast tests. They run every time.
+    /// Everything in `content`, for tests that need all of it.
     public static final Path ALL = Path.of("../content").toAbsolutePath().normalize();
 
     private static final class Read {

@@ -7,8 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -46,22 +44,16 @@ final class Onsite implements AutoCloseable {
     }
 
     private static Onsite start(Path home, int port, Map<String, String> variables) {
-        List<String> words =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UseSerialGC",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "-Donsite.content=" + content(),
-                                "-Donsite.toolchains=" + System.getProperty("onsite.toolchains"),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                "onsite.app.Main",
-                                "serve",
-                                "--port",
-                                String.valueOf(port)));
-        var builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
+        // The launcher's class cache makes a start several times as fast.
+        var builder =
+                new ProcessBuilder("../onsite", "serve", "--port", String.valueOf(port))
+                        .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment()
+                .put(
+                        "JDK_JAVA_OPTIONS",
+                        option("onsite.toolchains") + " " + option("onsite.generated"));
+        builder.environment().put("ONSITE_CONTENT", content().toString());
         builder.environment().put("ONSITE_HOME", home.toString());
         builder.environment().putAll(variables);
         try {
@@ -84,6 +76,11 @@ final class Onsite implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
+    }
+
+    /// Passes on a system property.
+    private static String option(String name) {
+        return "'-D" + name + "=" + System.getProperty(name) + "'";
     }
 
     /// The exercises that the tests of the app use, too.

@@ -46,7 +46,9 @@ final class SpeakingTest {
 
     @Test
     void theDebriefShowsWhatWasSaidBeforeAndAfterAReload(Stage stage) throws Exception {
-        Assertions.assertThat(MODELS.resolve("hearing")).as("./check fetches it").isDirectory();
+        Assertions.assertThat(MODELS.resolve("hearing"))
+                .as("./check install fetches it")
+                .isDirectory();
         Files.createSymbolicLink(home.resolve("models"), MODELS);
         Path wav = home.resolve("voice.wav");
         String words = "flite=voice=slt:text=I would use dynamic programming for this problem.";

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// One program and one browser for all tests of a process; each test opens visits of its own.
+/// One browser for all tests of a process, and one server for those of a class; each test opens
+/// visits of its own.
 ///
 /// A test that is extended with this class takes a `Stage` as a parameter.
 public final class Stage implements ParameterResolver, AutoCloseable {
@@ -58,25 +59,30 @@ public final class Stage implements ParameterResolver, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Playwright playwright =
+        return new Stage(new Props(onsite, Shared.PLAYWRIGHT, Shared.BROWSER));
+    }
+
+    /// Both end with this process.
+    private static final class Shared {
+        static final Playwright PLAYWRIGHT =
                 Playwright.create(
                         new Playwright.CreateOptions()
                                 .setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        Browser browser =
-                playwright
+        static final Browser BROWSER =
+                PLAYWRIGHT
                         .chromium()
                         .launch(
                                 new BrowserType.LaunchOptions()
                                         .setExecutablePath(chromium())
                                         .setArgs(FLAGS));
-        return new Stage(new Props(onsite, playwright, browser));
     }
 
+    /// The headless shell opens a window in a fraction of the time.
     private static Path chromium() {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .flatMap(folder ->
-                        Stream.of("chromium", "chromium-browser", "google-chrome")
-                                .map(name -> Path.of(folder, name)))
+        return Stream.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
+                .flatMap(name ->
+                        Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                                .map(folder -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() ->
@@ -145,10 +151,6 @@ public final class Stage implements ParameterResolver, AutoCloseable {
 
     @Override
     public void close() {
-        props.ifPresent(set -> {
-            set.browser().close();
-            set.playwright().close();
-            set.onsite().close();
-        });
+        props.ifPresent(set -> set.onsite().close());
     }
 }

@@ -23,6 +23,7 @@ import onsite.codebase.assisted.Proposal;
 import onsite.codebase.assisted.TestRun;
 import onsite.exercise.Slug;
 import onsite.listening.models.Embedder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,7 @@ final class AssistantTest {
     }
 
     @Test
+    @Tag("slow")
     void theModelUnderstandsNearlyAllRequests() throws IOException {
         assertThat(understood(TestModels.models().embedder())).isGreaterThan(0.9);
     }

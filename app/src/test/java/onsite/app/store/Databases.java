@@ -1,6 +1,7 @@
 package onsite.app.store;
 
 import java.nio.file.Path;
+import java.util.List;
 import onsite.testing.TestPostgreSql;
 
 /// The databases that Onsite supports. Tests that take one of them run on both.
@@ -17,6 +18,12 @@ public enum Databases {
             return Store.open(newPostgreSql());
         }
     };
+
+    /// The one that the system property `test.database` names, or both.
+    static List<Databases> chosen() {
+        String named = System.getProperty("test.database", "");
+        return named.isEmpty() ? List.of(values()) : List.of(valueOf(named));
+    }
 
     /// Creates an empty database.
     ///

@@ -13,12 +13,14 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import onsite.exercise.Language;
 import org.jdbi.v3.core.Handle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// On PostgreSQL, each person's drafts have a lock of their own.
 @Timeout(120)
+@Tag("slow")
 class GroupDraftsTest {
     private static long save(Store store, String source) {
         return store.journal()

@@ -33,8 +33,6 @@ import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// What a person did, on every database that Onsite supports.
 class JournalTest {
@@ -57,8 +55,7 @@ class JournalTest {
                 .added();
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void peopleSeeOnlyWhatTheyDidThemselves(Databases database) throws Exception {
         try (Store store = database.open(folder, "store")) {
             Journal ada = store.journal(store.person("ada", NOON));
@@ -82,8 +79,7 @@ class JournalTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void anExportOfOneDatabaseCanBeImportedIntoAnother(Databases database) throws Exception {
         try (Store full = Databases.SQLITE.open(folder, "full");
                 Store other = database.open(folder, "other")) {
@@ -100,8 +96,7 @@ class JournalTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void anImportAddsNoVerdictToSomebodyElsesSubmission(Databases database) throws Exception {
         try (Store other = Databases.SQLITE.open(folder, "other");
                 Store store = database.open(folder, "store")) {
@@ -116,8 +111,7 @@ class JournalTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void theNewestEntryCountsThoughTheClockWasSetBack(Databases database) {
         try (Store store = database.open(folder, "store")) {
             Entries<StoredTarget> targets = store.journal().entries(Kind.TARGET);
@@ -129,8 +123,7 @@ class JournalTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void whatWasRemovedCanBeRestored(Databases database) {
         try (Store store = database.open(folder, "store")) {
             Entries<Story> stories = store.journal().entries(Kind.STORY);
@@ -148,8 +141,7 @@ class JournalTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void twoComputersThatExchangeExportsAgree(Databases database) throws Exception {
         try (Store here = database.open(folder, "here");
                 Store there = database.open(folder, "there")) {
@@ -169,8 +161,7 @@ class JournalTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void aTalkWithADamagedIdIsSkipped(Databases database) {
         try (Store store = database.open(folder, "store")) {
             SubmissionId id = fill(store, store.journal(), new Random(1));
@@ -182,8 +173,7 @@ class JournalTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void manyWritersOnVirtualThreadsAllGetThrough(Databases database) throws Exception {
         try (Store store = database.open(folder, "store");
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -211,8 +201,7 @@ class JournalTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void aSubmissionIsJudgedInTwoSteps(Databases database) {
         try (Store store = database.open(folder, "store")) {
             SubmissionId id = SubmissionId.next(NOON, new Random(1));

@@ -12,8 +12,6 @@ import onsite.app.store.ChangeTest.Made;
 import onsite.app.store.SharedText.Edit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class SharedTextTest {
     private static final SessionId ROUND = SessionId.next(new Random(1));
@@ -30,8 +28,7 @@ class SharedTextTest {
         return new Edit("e", "candidate", Change.read(json));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void everyCharacterComesBackAndARetryAddsNothing(Databases database) {
         try (Store store = database.open(folder, "texts")) {
             SharedText shared = text(store);
@@ -49,8 +46,7 @@ class SharedTextTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void oneEditGetsANumberAndOnlyIfItFits(Databases database) {
         try (Store store = database.open(folder, "race")) {
             SharedText shared = text(store);
@@ -68,8 +64,7 @@ class SharedTextTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void anOldLinkGoesWithItsTextsAndItsGuestsJournal(Databases database) {
         try (Store store = database.open(folder, "old")) {
             SharedText shared = text(store);

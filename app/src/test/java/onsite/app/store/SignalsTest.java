@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(120)
 class SignalsTest {
@@ -19,8 +18,7 @@ class SignalsTest {
     @TempDir Path folder;
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
 
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void aListenerHearsWhatWasCommittedOnItsTopic(Databases database) throws Exception {
         try (Store store = database.open(folder, "signals")) {
             store.signals().listen("round", heard::add, () -> heard.add(CATCH_UP));
@@ -43,6 +41,7 @@ class SignalsTest {
     }
 
     @Test
+    @Tag("slow")
     void aListenerCatchesUpAfterALostConnection() throws Exception {
         try (Store store = Databases.POSTGRESQL.open(folder, "signals")) {
             store.signals().listen("round", heard::add, () -> heard.add(CATCH_UP));

@@ -12,12 +12,9 @@ import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class SubmissionHistoryTest {
-    @ParameterizedTest
-    @EnumSource
+    @OnBothDatabases
     void theLastRunLeavesTheEarlierOnesInTheDatabase(Databases database, @TempDir Path folder) {
         var submission = Submission.of(new Slug("two-sum"), Language.JAVA, "x".repeat(50_000));
         var random = new Random(1);

@@ -460,6 +460,7 @@ class SubmissionsTest {
     }
 
     @Test
+    @Tag("root")
     void aJudgementIsStoredWhenTheDiskHasSpaceAgain() throws Exception {
         // SQLite's log may have room for a smaller one.
         Judgement large = Judgements.wrong("x".repeat(8_000_000));

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import onsite.app.store.Home;
 import onsite.workshop.sandbox.Programs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,8 @@ class OwnerOnlyTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("root")
     void anotherAccountCanNeitherReadNorWrite() throws Exception {
         assumeTrue(
                 Programs.outputOf(List.of("setpriv", "--reuid=65534", "true")).isPresent(),

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -304,7 +306,29 @@ class HostilePackageTest {
     @Test
     void fileThatCanNotBeReadIsRefused() throws IOException {
         Path file = pack.file("editorial.md");
-        assumeTrue(file.toFile().setReadable(false) && !Files.isReadable(file), "not run as root");
-        assertRefused("editorial.md: ", "permission is denied");
+        assertThat(file.toFile().setReadable(false)).isTrue();
+        var command = new ArrayList<String>();
+        if (Files.isReadable(file)) { // root reads everything, unless it gives up that capability
+            command.addAll(List.of("setpriv", "--bounding-set=-all", "--inh-caps=-all"));
+        }
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of(PrintCatalog.class.getName(), content.toString()));
+
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+
+        assertThat(process.getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("[honest]\n", "editorial.md: ", "permission is denied");
+    }
+
+    static final class PrintCatalog {
+        private PrintCatalog() {}
+
+        public static void main(String[] args) {
+            Catalog catalog = Catalog.read(Path.of(args[0]));
+            System.out.println(catalog.problems().keySet());
+            catalog.diagnostics().forEach(System.out::println);
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +23,9 @@ class TrialTest {
                 .filter(each -> only.isEmpty() || each.slug().text().equals(only));
     }
 
+    /// With every number that an interview can draw. `onsite content check` tries the extremes.
+    @Tag("benchmark")
+    @EnabledIfSystemProperty(named = "everyNumber", matches = "true")
     @ParameterizedTest(name = "{index}")
     @MethodSource("interviews")
     void designsHoldUpOrFailForTheirReason(DesignInterview interview) {
@@ -29,12 +33,7 @@ class TrialTest {
                 Stream.of(Level.values())
                         .flatMap(level -> ScaleDraw.all(interview, level).stream())
                         .toList();
-        assertThat(
-                        Boolean.getBoolean("everyNumber")
-                                ? SampleProof.complaints(interview, all)
-                                : SampleProof.complaints(interview))
-                .as(interview.title())
-                .isEmpty();
+        assertThat(SampleProof.complaints(interview, all)).as(interview.title()).isEmpty();
     }
 
     @Test

@@ -297,6 +297,7 @@ class ExplanationsTest {
     /// -Dtest=ExplanationsTest -Donsite.measurements=full -Dsurefire.failIfNoSpecifiedTests=false`
     @Test
     @EnabledIfSystemProperty(named = "onsite.measurements", matches = "full")
+    @Tag("benchmark")
     void allPackagesAreMeasured() throws Exception {
         var measurement = new ExplanationsMeasurement(List.copyOf(Fixture.problems()));
         Path report = Path.of("target", "explanations.md");

@@ -95,6 +95,7 @@ class StatementsTest {
     /// -Dsurefire.failIfNoSpecifiedTests=false`
     @Test
     @EnabledIfSystemProperty(named = "onsite.measurements", matches = "claims|full")
+    @Tag("benchmark")
     void packagesAreMeasured() throws Exception {
         var measurement = new ClaimsMeasurement();
         int index = 0;

@@ -32,6 +32,7 @@ final class TestedGo {
     }
 
     static WorkshopSettings settings(int workers) {
-        return new WorkshopSettings(cache(), workers).withGo(NAMED);
+        Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache().toString()));
+        return new WorkshopSettings(cache(), workers).withToolchains(toolchains).withGo(NAMED);
     }
 }

@@ -13,12 +13,14 @@ import onsite.labs.program.Source;
 import onsite.labs.search.Search;
 import onsite.labs.world.Story;
 import onsite.workshop.Workplace;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Prints how often broken versions are found without their own stories, and whether solutions are
 /// ever accused. It takes about an hour: `-Donsite.measurements=labs`.
 @EnabledIfSystemProperty(named = "onsite.measurements", matches = "labs")
+@Tag("benchmark")
 class FindingTest {
     private static final int ORDERS = Integer.getInteger("onsite.orders", 20);
 

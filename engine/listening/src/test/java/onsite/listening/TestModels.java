@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import onsite.listening.models.Model;
 import onsite.listening.models.Models;
 
-/// The real models, which `./check` fetches once.
+/// The real models, which `./check install` fetches once.
 public final class TestModels {
     public static final Path FOLDER = Path.of("../../target/models").toAbsolutePath().normalize();
 
@@ -16,7 +16,8 @@ public final class TestModels {
     public static Models models() {
         for (Model model : Model.values()) {
             if (MODELS.find(model).isEmpty()) {
-                throw new AssertionError("Run ./check, which fetches the models into " + FOLDER);
+                throw new AssertionError(
+                        "Run ./check install, which fetches the models into " + FOLDER);
             }
         }
         return MODELS;

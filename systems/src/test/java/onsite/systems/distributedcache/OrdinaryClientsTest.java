@@ -15,11 +15,13 @@ import onsite.systems.run.RunningSystem;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Programs that were written for Redis, unchanged, on three nodes. [JavaClientsTest] does the same
 /// with Lettuce and Jedis.
+@Tag("slow")
 class OrdinaryClientsTest {
     private static final int NODES = Caches.NODES;
     private static final int NOT_INSTALLED = 77;

@@ -19,10 +19,12 @@ import onsite.systems.blocks.redis.Link;
 import onsite.systems.blocks.redis.Reply;
 import onsite.systems.blocks.redis.Wire;
 import onsite.systems.run.RunningSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Transactions and scripts on several nodes, while other clients interfere and nodes die.
+@Tag("slow")
 class TransactionsTest {
     private static final int ACCOUNTS = 8;
     private static final Ring RING = new Ring(List.of(0, 1, 2));

@@ -13,9 +13,11 @@ import onsite.systems.blocks.database.Redis;
 import onsite.systems.blocks.resilience.Unavailable;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Stops a real PostgreSQL and a real Redis. `bench/outages` measures how long everything takes.
+@Tag("slow")
 class StoppedEnginesTest {
     @BeforeAll
     static void installed() {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Talks to a real server, which runs the real ffmpeg, and kills it with `kill -9`.
+@Tag("slow")
 class VideoStreamingTest {
     private static final byte[] NOTHING = {};
 
@@ -62,7 +63,6 @@ class VideoStreamingTest {
     }
 
     @Test
-    @Tag("slow")
     void uploadsAndJobsContinueAfterAKilledServer() throws Exception {
         killAServerTwice();
     }
@@ -91,7 +91,6 @@ class VideoStreamingTest {
     }
 
     @Test
-    @Tag("slow")
     void uploadsAndJobsContinueWithRealEngines() throws Exception {
         Assumptions.assumeTrue(Engine.allUp(), "./onsite system engines start");
         RunningSystem embedded = system;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Scanner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,8 @@ class SandboxedProcessTest {
     /// As bubblewrap's own child does that was not yet set up when its parent was killed.
     @Test
     @Timeout(60)
+    @Tag("slow")
+    @Tag("root")
     void whoIsLeftInTheGroupEndsWithItsLeader() throws Exception {
         Optional<ResourceGroups> groups =
                 CgroupV1.open()

@@ -13,10 +13,12 @@ import onsite.systems.run.Engine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Talks to a real RabbitMQ.
+@Tag("slow")
 class RabbitJobQueueTest {
     private final String name = "test-" + UUID.randomUUID();
     @TempDir private Path folder;

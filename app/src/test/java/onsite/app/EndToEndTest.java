@@ -1,0 +1,265 @@
+package onsite.app;
+
+import static onsite.app.ApiClient.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import onsite.app.command.Surroundings;
+import onsite.app.submissions.SharedWorkshop;
+import onsite.app.terminal.Terminal;
+import onsite.codebase.assisted.Assisted;
+import onsite.codebase.assisted.AssistedFiles;
+import onsite.codebase.squash.Squash;
+import onsite.codebase.squash.Squashes;
+import onsite.design.DesignInterview;
+import onsite.design.DesignInterviews;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import onsite.objects.DesignStage;
+import onsite.objects.ObjectDesigns;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Onsite's main job, over HTTP and with the real content: for one exercise of every type, in each
+/// language that is installed, a wrong attempt fails and a right one passes.
+@Tag("end-to-end")
+@Timeout(300)
+class EndToEndTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Path CONTENT = TestContent.ALL;
+
+    @TempDir private static Path home;
+    private static Server server;
+    private static ApiClient api;
+    private static SharedWorkshop workshop;
+
+    @BeforeAll
+    static void start() {
+        var surroundings =
+                new Surroundings(
+                        Terminal.of(System.out, System.err, false, false, Map.of()),
+                        // Only our own code runs, so this also works where there's no sandbox.
+                        Map.of("ONSITE_HOME", home.toString(), "ONSITE_WITHOUT_SANDBOX", "yes"),
+                        home,
+                        CONTENT,
+                        Optional.of(TestContent.snapshot()),
+                        Clock.systemUTC(),
+                        Features.ALL);
+        server = Server.start(surroundings, 0);
+        api = new ApiClient(server);
+        workshop = surroundings.workshopForOneIn(Language.PYTHON);
+    }
+
+    @AfterAll
+    static void stop() {
+        workshop.close();
+        server.close();
+    }
+
+    private static String read(String file) throws IOException {
+        return Files.readString(CONTENT.resolve(file));
+    }
+
+    /// @param code the text of one file, or several files by their names
+    private static void assertVerdict(
+            String verdict, String exercise, Language language, Object code) throws Exception {
+        assumeTrue(workshop.toolchain(language).isPresent(), language.label() + " isn't installed");
+        String field = code instanceof String ? "source" : "files";
+        JsonNode judged =
+                post(
+                        "/api/v1/submissions",
+                        Map.of("problem", exercise, "language", language.id(), field, code));
+
+        assertThat(judged.path("verdict").asText()).as("%s", judged).isEqualTo(verdict);
+        JsonNode stored = json(api.get("/api/v1/submissions/" + judged.path("id").asText()));
+        assertThat(stored.path("verdict").asText()).isEqualTo(verdict);
+    }
+
+    private static JsonNode post(String path, Map<String, ?> body) throws Exception {
+        HttpResponse<String> response = api.post(path, JSON.writeValueAsString(body));
+        assertThat(response.statusCode()).as(response.body()).isLessThan(300);
+        return json(response);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCodingProblemIsJudged(Language language) throws Exception {
+        String right = read("problems/two-sum/submissions/accepted/" + language.fileName());
+        String wrong =
+                switch (language) {
+                    case JAVA ->
+                            "class Solution { int[] twoSum(int[] a, int t) { return new int[] {0, 1}; } }";
+                    case PYTHON ->
+                            "class Solution:\n    def two_sum(self, a, t):\n        return [0, 1]\n";
+                    case GO ->
+                            "package solution\nfunc twoSum(a []int, t int) []int { return []int{0, 1} }";
+                };
+
+        assertVerdict("WA", "two-sum", language, wrong);
+        assertVerdict("AC", "two-sum", language, right);
+        assertThat(json(api.get("/api/v1/problems/two-sum")).path("state").asText())
+                .isEqualTo("solved");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aThreadingKataIsJudged(Language language) throws Exception {
+        String folder = "threads/hit-counter/" + (language == Language.JAVA ? "" : language.id());
+        String extension = "." + language.extension();
+
+        assertVerdict(
+                "WA", "kata:hit-counter", language, read(folder + "/broken/no-lock" + extension));
+        assertVerdict(
+                "AC",
+                "kata:hit-counter",
+                language,
+                read(folder + "/correct/reference" + extension));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anObjectDesignIsJudged(Language language) throws Exception {
+        DesignStage stage =
+                Objects.requireNonNull(
+                                ObjectDesigns.read(CONTENT).designs().get(new Slug("parking-lot")))
+                        .in(language)
+                        .orElseThrow()
+                        .stages()
+                        .getFirst();
+        Map<String, String> wrong =
+                stage.translation()
+                        .map(DesignStage.Translation::starter)
+                        .orElseGet(() -> stage.wrong().getFirst().files());
+
+        assertVerdict("WA", "object:parking-lot-stage-1", language, wrong);
+        assertVerdict("AC", "object:parking-lot-stage-1", language, stage.reference());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLabIsJudged(Language language) throws Exception {
+        String file =
+                language == Language.JAVA
+                        ? "IdGenerator.java"
+                        : "id_generator." + language.extension();
+        String stage = "lab:unique-ids-stage-1";
+
+        assertVerdict("WA", stage, language, read("labs/unique-ids/starter/" + file));
+        assertVerdict("AC", stage, language, read("labs/unique-ids/stage-1/solution/" + file));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBugSquashIsJudged(Language language) throws Exception {
+        Squash squash =
+                Squashes.read(CONTENT).all().stream()
+                        .filter(each -> each.about().language() == language)
+                        .findFirst()
+                        .orElseThrow();
+        Squash.Repair repair =
+                squash.repairs().stream().filter(Squash.Repair::right).findFirst().orElseThrow();
+
+        assertVerdict("WA", squash.id().text(), language, squash.program().files());
+        assertVerdict("AC", squash.id().text(), language, repair.program().files());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anAssistedRoundIsJudged(Language language) throws Exception {
+        Assisted round =
+                AssistedFiles.read(CONTENT).all().stream()
+                        .filter(each -> each.about().language() == language)
+                        .findFirst()
+                        .orElseThrow();
+
+        assertVerdict("WA", round.id().text(), language, round.program());
+        assertVerdict("AC", round.id().text(), language, round.solved(round.stages()));
+    }
+
+    @Test
+    void aSystemDesignIsSimulatedAndGraded() throws Exception {
+        String sound =
+                """
+                components:
+                  web: {kind: service, machines: 2, calls: [links]}
+                  links: {kind: database, machines: 2}
+                """;
+
+        assertThat(points(sound.replace("machines: 2", "machines: 1"))).isLessThan(points(sound));
+    }
+
+    /// Out of 20, after a whole interview with this drawing.
+    private static int points(String drawing) throws Exception {
+        String room = form("/design/url-shortener", Map.of("level", "junior"));
+        form(room + "/go", Map.of("step", "estimate"));
+        form(room + "/draw", Map.of("text", drawing));
+        form(room + "/go", Map.of("step", "deep-dive"));
+        DesignInterview interview =
+                Objects.requireNonNull(
+                        DesignInterviews.read(CONTENT).interviews().get(new Slug("url-shortener")));
+        for (var question : interview.walkthrough()) {
+            form(room + "/choose", Map.of("id", question.id(), "text", question.right()));
+        }
+        form(room + "/run", Map.of("errors", "0", "latency", "25"));
+        form(room + "/end", Map.of());
+        form(room + "/guess", Map.of("guess", "yes"));
+        String page = RecordedVersion.readable(api.get(room).body());
+        assertThat(page).containsPattern("\\d+ of 20");
+        return Integer.parseInt(page.replaceFirst("(?s).*?(\\d+) of 20.*", "$1"));
+    }
+
+    private static String form(String path, Map<String, String> fields) throws Exception {
+        HttpResponse<String> response = api.form(path, fields);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(303);
+        return response.headers().firstValue("Location").orElseThrow();
+    }
+
+    @Test
+    void aDrillBreaksARealShopAndItsRepairWorks() throws Exception {
+        assumeTrue(workshop.environment().isolates(), "a drill's shop needs the sandbox");
+        post("/api/v1/drill", Map.of("drill", "every-other-customer"));
+
+        awaitCheckouts(true);
+        post("/api/v1/drill/do", Map.of("action", "set key of orders to 7"));
+        awaitCheckouts(false);
+        post("/api/v1/drill/stop", Map.of());
+        JsonNode debrief =
+                post(
+                        "/api/v1/drill/stop",
+                        Map.of(
+                                "where",
+                                "orders",
+                                "what",
+                                "configuration-drift",
+                                "since",
+                                "unknown"));
+
+        assertThat(debrief.path("headline").asText()).startsWith("You fixed it");
+    }
+
+    /// Waits until the pager has rung, and checkouts fail or don't.
+    private static void awaitCheckouts(boolean failing) throws Exception {
+        JsonNode status = json(api.get("/api/v1/drill"));
+        while (status.path("page").isNull()
+                || status.at("/failing/buy").asDouble() > 0 != failing) {
+            Thread.sleep(200);
+            status = json(api.get("/api/v1/drill"));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+# shellcheck shell=bash
+# Asks git what changed, for ./check quick and ./check exercises. Sourced by ./check.
+
+modules() {
+    sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml
+}
+
+uncommitted_files() {
+    git diff --name-only --no-renames --relative HEAD 2>/dev/null || true
+    git ls-files --others --exclude-standard 2>/dev/null || true
+}
+
+# The test classes of some modules, as Surefire's patterns name them.
+test_classes() {
+    local module
+    for module in "$@"; do
+        [ ! -d "$module/src/test/java" ] || find "$module/src/test/java" -name '*Test.java' | sed 's#.*/java/##'
+    done
+}
+
+# The modules with uncommitted changes, or else those of the last commit. Never empty: the fast tests
+# of the nearest module stand in where there are none.
+changed_modules() {
+    local files
+    files=$(uncommitted_files)
+    [ -n "$files" ] || files=$(git diff --name-only --no-renames --relative HEAD~ HEAD 2>/dev/null || true)
+    echo "$files" | awk -v modules="$(modules | tr '\n' ' ')" '
+        BEGIN {
+            count = split(modules, all, " ")
+            tested_by["engine/exercise"] = "engine/catalog"
+            tested_by["engine/simulation/bench"] = "engine/simulation"
+            tested_by["browser"] = tested_by["bench"] = "app"
+        }
+        {
+            found = ""
+            for (i = 1; i <= count; i++) {
+                if (index($0, all[i] "/") == 1 && length(all[i]) > length(found)) found = all[i]
+            }
+            # The tests of app also read the content, the documentation and the scripts.
+            print found == "" ? "app" : found in tested_by ? tested_by[found] : found
+        }' | sort -u
+}
+
+# The folders of the exercises that changed last, committed or not.
+last_changed_exercises() { # COUNT
+    local folder
+    {
+        uncommitted_files
+        git log --format= --name-only --no-renames --relative -- content 2>/dev/null ||
+            ls -t content/*/*/*.yaml # without a history
+    } |
+        awk -F / '$1 == "content" && $2 != "interview" && NF > 3 && !seen[$2, $3]++ { print $1 "/" $2 "/" $3 }' |
+        while read -r folder; do
+            [ ! -d "$folder" ] || echo "$folder"
+        done | sed -n "1,$1p"
+}

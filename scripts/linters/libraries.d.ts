@@ -1,0 +1,4 @@
+// Libraries come from Maven, without their types.
+declare module '@*';
+declare module 'codemirror';
+declare module 'globals';
