@@ -48,7 +48,7 @@
     <!-- all tests share compiled toolchains and generated tests -->
     <!-- 4 where tests compute long enough for the slower compiler to pay off -->
     <test.tier>1</test.tier>
-    <test.jvm>-XX:TieredStopAtLevel=${test.tier} -XX:+UseSerialGC -Donsite.toolchains=${session.executionRootDirectory}/target/toolchains -Donsite.generated=${session.executionRootDirectory}/target/generated -XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=${test.tier} -XX:+UseSerialGC -Donsite.toolchains=${session.executionRootDirectory}/target/toolchains -Donsite.generated=${session.executionRootDirectory}/target/check/generated -XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading</test.jvm>
   </properties>
 
   <dependencyManagement>

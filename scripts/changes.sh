@@ -18,8 +18,8 @@ test_classes() {
     done
 }
 
-# The modules with uncommitted changes, or else those of the last commit. Never empty: the fast tests
-# of the nearest module stand in where there are none.
+# The modules with uncommitted changes, or else those of the last commit. Never empty: a module without
+# fast tests maps to one that covers it.
 changed_modules() {
     local files
     files=$(uncommitted_files)
@@ -37,7 +37,9 @@ changed_modules() {
                 if (index($0, all[i] "/") == 1 && length(all[i]) > length(found)) found = all[i]
             }
             # The tests of app also read the content, the documentation and the scripts.
-            print found == "" ? "app" : found in tested_by ? tested_by[found] : found
+            if (found == "") found = "app"
+            if (found in tested_by) found = tested_by[found]
+            print found
         }' | sort -u
 }
 

@@ -175,7 +175,7 @@ provide_models_for_tests() {
     if [ ! -x $chat/server/bin/llama-server ] && ! command -v llama-server >/dev/null; then
         say "installing llama.cpp"
         micromamba create -q -y -p "$PWD/$chat/server" -c conda-forge 'llama.cpp=*=cpu*' >/dev/null || {
-            say "A test needs llama.cpp. Install it, or micromamba, which can."
+            say "A test needs llama.cpp. Install llama.cpp or micromamba."
             return 1
         }
     fi

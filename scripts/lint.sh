@@ -15,7 +15,7 @@ node_tools=(eslint@9.39.1 @eslint/js@9.39.1 globals@17.15.1 typescript@5.9.3)
 
 added_files() {
     git cat-file -e "$last_unlinted_commit^{commit}" 2>/dev/null || {
-        say "Only git's history tells new files from old ones. Clone Onsite, or run: git fetch --unshallow"
+        say "It takes the git history to find the new files. Clone Onsite, or run: git fetch --unshallow"
         exit 2
     }
     {
@@ -79,7 +79,7 @@ lint_python() {
 }
 
 lint_javascript() {
-    local bin=$tools/node/node_modules/.bin checked status=0
+    local bin=$tools/node/node_modules/.bin log=$tools/tsc.log checked status=0
     provide_node_tools || return
     cp "$root/scripts/linters/eslint.config.mjs" "$tools/node" # where it finds what it imports
     "$bin/eslint" --max-warnings 0 --config "$tools/node/eslint.config.mjs" "$@" || status=1
@@ -87,8 +87,10 @@ lint_javascript() {
     [ ${#checked[@]} != 0 ] || return $status
     # It also reads the older files that these import; their errors don't count.
     "$bin/tsc" --allowJs --checkJs --noEmit --strict --pretty false --target esnext --module esnext \
-        --moduleResolution bundler "$root/scripts/linters/libraries.d.ts" "${checked[@]}" >"$tools/tsc.log" || true
-    ! grep -F -e 'error TS5' -e 'error TS6053' -f <(printf '%s(\n' "${checked[@]}") "$tools/tsc.log" || status=1
+        --moduleResolution bundler "$root/scripts/linters/libraries.d.ts" "${checked[@]}" >"$log" 2>&1 && return $status
+    ! grep -F -f <(printf '%s(\n' "${checked[@]}") "$log" || status=1
+    # Anything else than errors with a position means that it didn't get that far.
+    if [ ! -s "$log" ] || grep -vE '^( |.*\([0-9]+,[0-9]+\): error)' "$log"; then status=1; fi
     return $status
 }
 
@@ -125,7 +127,7 @@ done
 failed=0
 for language in "${!by_language[@]}"; do
     mapfile -t files < <(printf %s "${by_language[$language]}")
-    say "$language: ${#files[@]} to check"
+    say "$language files: ${#files[@]}"
     case $language in
         shell) lint_shell "${files[@]}" ;;
         python) lint_python "${files[@]}" ;;

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # Runs Maven for ./check, which sources this after results.sh.
 
-# Keeps Maven's whole output in a file, and shows only what a person wants to know of it.
+# Keeps Maven's whole output in a file, and prints only totals and errors.
 run_maven() {
     local log=target/check/${part:-maven}.log status=0
-    # The slower compiler of the JVM needs more time than it saves.
+    # C2 costs more time than it saves.
     MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1" \
         mvn -B -ntp -Dstyle.color=never "$@" 2>&1 </dev/null | tee "$log" |
         awk '/^\[(INFO|WARNING|ERROR)\] Tests run: [1-9].*[0-9]$/ { print; fflush() }' || status=$?
@@ -14,8 +14,8 @@ run_maven() {
         sed -n 1,120p
     ! grep -qaE 'Could not transfer|Unknown host|offline mode' "$log" ||
         say "Maven couldn't download what the build needs. Check your connection, and try again."
-    say "Maven's whole output is in $log"
-    return $status
+    say "The full log is in $log"
+    return 1
 }
 
 # Runs Maven, and counts its tests. A failing test doesn't keep the other modules from being tested.
@@ -23,8 +23,8 @@ run_tests() {
     local reports=$PWD/target/check/${part:-maven}-reports status=0
     mkdir -p "$reports"
     run_maven "$@" -Dmaven.test.failure.ignore -Dtest.reports="$reports" || status=$?
-    count_reports "$reports"
-    # Maven ignores a test process that crashed, too, and no report tells of it.
+    count_reports "$reports" || status=1
+    # Maven ignores a test process that crashed, too, and no report mentions it.
     ! grep -qaE 'The forked VM terminated|There was an error in the forked process' "target/check/${part:-maven}.log" || status=1
     return $status
 }

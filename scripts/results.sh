@@ -63,7 +63,7 @@ count_reports() { # FOLDER
             sub(/".*/, "", value)
             return value
         }
-        # What a test printed may look like anything.
+        # Skip what a test printed; it can look like XML.
         printing { printing = !/\]\]>/; next }
         /^ *<testcase / { test = attribute("classname") "." attribute("name"); tests++; decided = 0 }
         /^ *<(failure|error)[ >]/ && !decided { decided = 1; failed++; print "failed: " test }
@@ -74,7 +74,7 @@ count_reports() { # FOLDER
             if (strict) print "failed, because it was skipped: " test " " attribute("message")
         }
         /<!\[CDATA\[/ && !/\]\]>/ { printing = 1 }
-        END { print tests - failed - skipped, failed + 0, skipped + 0 >counts }'
+        END { print tests - failed - skipped, failed + 0, skipped + 0 >counts }' || return
     # shellcheck disable=SC2046
     add_counts $(cat $counts)
 }

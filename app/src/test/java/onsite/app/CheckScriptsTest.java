@@ -134,7 +134,7 @@ class CheckScriptsTest {
         String said = bash("\"$scripts/lint.sh\" " + file);
 
         if (complaint == null) {
-            assertThat(said).contains("1 to check").endsWith("exit 0");
+            assertThat(said).contains("files: 1").endsWith("exit 0");
         } else {
             assertThat(said).contains(complaint).endsWith("exit 1");
         }

@@ -21,8 +21,6 @@ import onsite.codebase.assisted.Assisted;
 import onsite.codebase.assisted.AssistedFiles;
 import onsite.codebase.squash.Squash;
 import onsite.codebase.squash.Squashes;
-import onsite.design.DesignInterview;
-import onsite.design.DesignInterviews;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.objects.DesignStage;
@@ -147,7 +145,8 @@ class EndToEndTest {
                         .map(DesignStage.Translation::starter)
                         .orElseGet(() -> stage.wrong().getFirst().files());
 
-        assertVerdict("WA", "object:parking-lot-stage-1", language, wrong);
+        String failure = stage.translation().isPresent() ? "RTE" : "WA"; // starters throw
+        assertVerdict(failure, "object:parking-lot-stage-1", language, wrong);
         assertVerdict("AC", "object:parking-lot-stage-1", language, stage.reference());
     }
 
@@ -210,13 +209,6 @@ class EndToEndTest {
         form(room + "/go", Map.of("step", "estimate"));
         form(room + "/draw", Map.of("text", drawing));
         form(room + "/go", Map.of("step", "deep-dive"));
-        DesignInterview interview =
-                Objects.requireNonNull(
-                        DesignInterviews.read(CONTENT).interviews().get(new Slug("url-shortener")));
-        for (var question : interview.walkthrough()) {
-            form(room + "/choose", Map.of("id", question.id(), "text", question.right()));
-        }
-        form(room + "/run", Map.of("errors", "0", "latency", "25"));
         form(room + "/end", Map.of());
         form(room + "/guess", Map.of("guess", "yes"));
         String page = RecordedVersion.readable(api.get(room).body());

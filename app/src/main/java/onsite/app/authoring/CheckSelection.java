@@ -38,7 +38,7 @@ final class CheckSelection {
     ///
     /// @param names such as `two-sum`, `object:parking-lot`, `parking-lot`, `squash:` for a whole
     ///   type, or a folder; empty for all
-    /// @throws BadInput if a name means nothing
+    /// @throws BadInput if a name matches nothing
     List<CheckTarget> of(List<String> names) {
         var folders = new ArrayList<Path>(names.isEmpty() ? allProblems() : List.of());
         var checks = new ArrayList<ExerciseCheck>(names.isEmpty() ? others() : List.of());

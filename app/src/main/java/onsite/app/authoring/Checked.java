@@ -12,7 +12,7 @@ import onsite.judge.verify.PackageReport;
 /// The result of checking one exercise.
 ///
 /// @param facts about an exercise that could be run
-/// @param isDecided false if the computer was too busy to confirm something
+/// @param isDecided false if something couldn't be checked
 record Checked(
         List<String> complaints,
         List<String> warnings,

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Proves exercises, and lists what's wrong. For a problem, it judges every",
             "submission, and runs the tests on mutants of the reference solution. It also",
             "opens the page of each exercise. A proof that passed on this computer isn't",
-            "repeated until something changes that it depends on.",
+            "repeated until its inputs change.",
             "The last line is 'N passed, M failed'; the exit code is 0 only if M is 0."
         })
 public final class ContentCheckCommand implements Callable<Integer> {
@@ -73,7 +73,7 @@ public final class ContentCheckCommand implements Callable<Integer> {
         this.pages = pages;
     }
 
-    /// A target, with the way to its result.
+    /// A target, and how to check it.
     private record Job(CheckTarget target, CheckTarget.Read work) {}
 
     @Override
@@ -121,7 +121,8 @@ public final class ContentCheckCommand implements Callable<Integer> {
         surroundings
                 .terminal()
                 .err()
-                .println((targets.size() - names.size()) + " proved, " + names.size() + " not");
+                .println(
+                        (targets.size() - names.size()) + " proved, " + names.size() + " unproved");
         return names.isEmpty() ? Exit.DONE : Exit.NOT_ACCEPTED;
     }
 
@@ -137,7 +138,12 @@ public final class ContentCheckCommand implements Callable<Integer> {
         Optional<String> key = target.inputs().flatMap(proofs::key);
         Optional<Checked> remembered = again ? Optional.empty() : key.flatMap(proofs::find);
         if (remembered.isPresent()) {
-            return new Job(target, _ -> remembered.get());
+            return new Job(
+                    target,
+                    progress -> {
+                        Checked read = target.read().check(progress);
+                        return read.hasPassed() ? remembered.get() : read;
+                    });
         }
         target.chosen().run();
         CheckDepth depth = solutionsOnly ? CheckDepth.SOLUTIONS : CheckDepth.PROOF;

@@ -73,7 +73,7 @@ final class ProofCache {
         }
     }
 
-    /// Empty if it hasn't passed, or if the note is damaged.
+    /// Empty if it hasn't passed, or if the entry is corrupt.
     Optional<Checked> find(String key) {
         try {
             Pass pass = JSON.readValue(Files.readAllBytes(folder.resolve(key)), Pass.class);

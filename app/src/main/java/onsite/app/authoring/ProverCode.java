@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import onsite.app.practice.ExerciseCheck;
 
 /// Hashes the code that a proof runs: the class that calls the engine, and every module that it
 /// uses, directly or not, with all their resources.
@@ -26,6 +28,14 @@ import java.util.TreeSet;
 /// The class files say which modules those are, so there is no list to keep up to date. Not
 /// thread-safe.
 final class ProverCode {
+    /// The classes in `app` that decide whether any proof has passed.
+    private static final List<Class<?>> DECIDING =
+            List.of(
+                    ContentCheckCommand.class,
+                    CheckTarget.class,
+                    Checked.class,
+                    ExerciseCheck.class);
+
     /// @param uses the jars or folders of other modules
     private record Module(String fingerprint, Set<Path> uses) {}
 
@@ -40,13 +50,17 @@ final class ProverCode {
             for (Path module : modules(prover)) {
                 parts.add(module(module).fingerprint());
             }
-            known = new Fingerprint().add(classFiles(prover)).add(parts.toString()).hex();
+            var fingerprint = new Fingerprint().add(parts.toString()).add(classFiles(prover));
+            for (Class<?> type : DECIDING) {
+                fingerprint.add(classFiles(type));
+            }
+            known = fingerprint.hex();
             fingerprints.put(prover, known);
         }
         return known;
     }
 
-    /// The jars or folders, without the prover's own: pages and commands prove nothing.
+    /// Their jars or folders. Excludes `app`, which changes with every page.
     Set<Path> modules(Class<?> prover) throws IOException {
         Set<Path> direct = uses(classFiles(prover));
         direct.remove(location(prover));

@@ -150,21 +150,21 @@ public final class ObjectExercises implements Feature {
             throws InterruptedException {
         try (Workplace place = shared.workshop().enter(Progress.NONE)) {
             var complaints = new ArrayList<String>();
+            var undecided = new ArrayList<String>();
             var notes = new ArrayList<String>();
             for (Language language : design.languages()) {
                 ObjectDesign spoken = design.in(language).orElseThrow();
                 String name = design.languages().size() == 1 ? "" : language.label() + ": ";
                 if (language != Language.JAVA
                         && place.languages().of(language).missing().isPresent()) {
-                    // CI relies on the solutions, so they mustn't pass by default.
-                    (depth == CheckDepth.SOLUTIONS ? complaints : notes)
-                            .add(name + "not checked, because it isn't installed");
+                    undecided.add(name + "not checked, because it isn't installed");
                 } else {
                     complaints.addAll(new DesignProof(check, place, depth).complaints(spoken));
                     notes.add(name + DesignProof.contents(spoken));
                 }
             }
-            return new Found(complaints, notes);
+            notes.addAll(undecided);
+            return new Found(complaints, undecided, notes);
         } catch (IOException e) {
             return new Found(List.of("The design can't be run: " + e.getMessage()), List.of());
         }

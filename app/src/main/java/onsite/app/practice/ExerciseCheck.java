@@ -30,7 +30,8 @@ public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runna
     }
 
     /// @param complaints what the author has to fix, in sentences
-    /// @param undecided what the computer was too busy to confirm
+    /// @param undecided what couldn't be checked, because the computer was busy or a language is
+    ///   missing
     /// @param facts such as how many scenarios there are
     public record Found(List<String> complaints, List<String> undecided, List<String> facts) {
         public Found {
@@ -56,6 +57,9 @@ public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runna
                     TeaserFiles.read(content, type, id.slug())
                             .diagnostics()
                             .forEach(mistake -> complaints.add(mistake.toString()));
+                    if (depth == CheckDepth.SOLUTIONS) { // an unchecked solution must fail in CI
+                        complaints.addAll(found.undecided());
+                    }
                     return new Found(complaints, found.undecided(), found.facts());
                 };
         var inputs = new Inputs(content.resolve(type).resolve(id.slug().text()), prover);

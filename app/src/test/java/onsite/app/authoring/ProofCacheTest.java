@@ -59,7 +59,7 @@ class ProofCacheTest {
     }
 
     @Test
-    void aDamagedNoteIsNoProof() throws IOException {
+    void aCorruptEntryIsNoProof() throws IOException {
         ProofCache proofs = on("bubblewrap", "1.26");
         proofs.remember("key", Checked.passed(List.of("slow"), List.of("3 tests")));
         assertThat(proofs.find("key").orElseThrow().warnings()).containsExactly("slow");

@@ -61,7 +61,7 @@ class RememberedProofsTest {
         assertThat(check(SQUASH).out()).contains(REMEMBERED, "hidden tests", "1 passed, 0 failed");
         assertThat(check("--again", SQUASH).out()).startsWith("✓").doesNotContain(REMEMBERED);
         assertThat(check("--unproved"))
-                .isEqualTo(new Ran(1, "climbing-stairs\n", "1 proved, 1 not\n"));
+                .isEqualTo(new Ran(1, "climbing-stairs\n", "1 proved, 1 unproved\n"));
 
         Files.writeString(folder.resolve("report.md"), "Thanks!\n", StandardOpenOption.APPEND);
         assertThat(check("--unproved", SQUASH).out()).isEqualTo(SQUASH + "\n");

@@ -36,7 +36,11 @@ class WorkshopTest {
     @TempDir private Path cache;
 
     private Workshop open() throws Exception {
-        return Workshop.open(new WorkshopSettings(cache, 1).forOneIn(Language.PYTHON));
+        Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
+        return Workshop.open(
+                new WorkshopSettings(cache, 1)
+                        .withToolchains(toolchains)
+                        .forOneIn(Language.PYTHON));
     }
 
     @Test

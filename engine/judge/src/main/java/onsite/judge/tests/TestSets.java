@@ -181,7 +181,7 @@ public final class TestSets {
         }
     }
 
-    /// Somebody waits while tests are written, and the usual level takes several times as long.
+    /// Uses the fastest compression, because the user is waiting.
     private static final class FastGzip extends GZIPOutputStream {
         FastGzip(OutputStream out) throws IOException {
             super(out, 1 << 16);

@@ -88,7 +88,12 @@ class JobTest {
 
     @BeforeAll
     static void open() throws Exception {
-        workshop = Workshop.open(WorkshopSettings.in(cache).forOneIn(Language.JAVA));
+        Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
+        workshop =
+                Workshop.open(
+                        WorkshopSettings.in(cache)
+                                .withToolchains(toolchains)
+                                .forOneIn(Language.JAVA));
         place = workshop.enter(Progress.NONE);
         assumeTrue(place.sandbox().isolates(), "needs bubblewrap");
     }
@@ -101,6 +106,7 @@ class JobTest {
 
     private static StandardProgram program(Language language, String name, String source)
             throws Exception {
+        assumeTrue(workshop.toolchain(language).isPresent(), language.label() + " isn't installed");
         return switch (place.languages()
                 .of(language)
                 .build(new TreeMap<>(Map.of(name, source)), Optional.empty(), MEMORY_BYTES)) {
