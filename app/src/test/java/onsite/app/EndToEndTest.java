@@ -14,6 +14,8 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import onsite.app.command.Surroundings;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.terminal.Terminal;
@@ -21,6 +23,8 @@ import onsite.codebase.assisted.Assisted;
 import onsite.codebase.assisted.AssistedFiles;
 import onsite.codebase.squash.Squash;
 import onsite.codebase.squash.Squashes;
+import onsite.design.DesignInterview;
+import onsite.design.DesignInterviews;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.objects.DesignStage;
@@ -207,13 +211,29 @@ class EndToEndTest {
     private static int points(String drawing) throws Exception {
         String room = form("/design/url-shortener", Map.of("level", "junior"));
         form(room + "/go", Map.of("step", "estimate"));
+        String links = number("([\\d,]+) new links a day", room);
+        form(room + "/estimate", Map.of("id", "requests", "text", links + " * 101 / 86400 * 2"));
+        form(room + "/estimate", Map.of("id", "codes", "text", links + " * 365 * 5"));
         form(room + "/draw", Map.of("text", drawing));
         form(room + "/go", Map.of("step", "deep-dive"));
+        DesignInterview interview =
+                Objects.requireNonNull(
+                        DesignInterviews.read(CONTENT).interviews().get(new Slug("url-shortener")));
+        for (var question : interview.walkthrough()) {
+            form(room + "/choose", Map.of("id", question.id(), "text", question.right()));
+        }
+        form(room + "/run", Map.of("errors", "0", "latency", "25"));
         form(room + "/end", Map.of());
         form(room + "/guess", Map.of("guess", "yes"));
-        String page = RecordedVersion.readable(api.get(room).body());
-        assertThat(page).containsPattern("\\d+ of 20");
-        return Integer.parseInt(page.replaceFirst("(?s).*?(\\d+) of 20.*", "$1"));
+        return Integer.parseInt(number("(\\d+) of 20", room));
+    }
+
+    /// The digits in the pattern's first group, on the page at this address.
+    private static String number(String pattern, String address) throws Exception {
+        String page = RecordedVersion.readable(api.get(address).body());
+        Matcher found = Pattern.compile(pattern).matcher(page);
+        assertThat(found.find()).as(page).isTrue();
+        return found.group(1).replace(",", "");
     }
 
     private static String form(String path, Map<String, String> fields) throws Exception {
