@@ -11,11 +11,17 @@ import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// Other programs that keep every processor busy don't change a verdict.
 class BusyMachineTest {
     private static final int PROGRAMS_PER_CORE = 8;
+
+    @BeforeAll
+    static void needsPython() {
+        Fixture.assumeInstalled(Language.PYTHON);
+    }
 
     @Test
     void whoWaitsForAProcessorDoesNotSleep() throws IOException, InterruptedException {

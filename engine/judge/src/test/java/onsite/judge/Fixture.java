@@ -1,5 +1,7 @@
 package onsite.judge;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,6 +76,11 @@ final class Fixture {
         return WORKSHOP;
     }
 
+    /// Skips the test if the language is missing. In CI, that's a failure.
+    static void assumeInstalled(Language language) {
+        assumeTrue(WORKSHOP.toolchain(language).isPresent(), language.label() + " isn't installed");
+    }
+
     static Path content() {
         return ROOT.resolve("content");
     }
@@ -120,6 +127,7 @@ final class Fixture {
     }
 
     static Judgement judged(String slug, Language language, String source, Scope scope) {
+        assumeInstalled(language);
         try {
             return JUDGE.judge(
                     problem(slug),

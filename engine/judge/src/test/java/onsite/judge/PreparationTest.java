@@ -18,11 +18,17 @@ import onsite.exercise.Scope;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// The first submission to a problem, whose tests and limit nobody has needed so far.
 class PreparationTest {
     private final String version = "new" + UUID.randomUUID().toString().substring(0, 8);
+
+    @BeforeAll
+    static void needsPython() {
+        Fixture.assumeInstalled(Language.PYTHON);
+    }
 
     @AfterEach
     void forget() throws IOException {

@@ -7,6 +7,7 @@ import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// Judging for the verdict and nothing else.
@@ -17,6 +18,11 @@ class VerdictsAloneTest {
                 def two_sum(self, nums, target):
                     return [0, 0]
             """;
+
+    @BeforeAll
+    static void needsPython() {
+        Fixture.assumeInstalled(Language.PYTHON);
+    }
 
     @Test
     void theFirstTestThatFailsEndsTheRun() throws InterruptedException {

@@ -74,6 +74,7 @@ class KattisWorkingFolderTest {
     private KattisJudgement judged(Language language, String name, String source)
             throws IOException, InterruptedException {
         assumeTrue(Fixture.workshop().environment().isolates(), "needs a sandbox");
+        assumeTrue(Fixture.workshop().toolchain(language).isPresent(), "needs " + language.label());
         KattisPackage pack =
                 new WrittenKattisPackage(parent)
                         .write(
@@ -156,6 +157,7 @@ class KattisWorkingFolderTest {
 
     @Test
     void constantsAreWrittenIntoThePackagesSubmissions() throws IOException, InterruptedException {
+        assumeTrue(Fixture.workshop().toolchain(Language.PYTHON).isPresent(), "needs Python");
         WrittenKattisPackage written =
                 withConstants()
                         .write(

@@ -1,6 +1,7 @@
 package onsite.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,7 @@ class RaftTest {
             Objects.requireNonNull(LAST.solutions().get(Language.PYTHON)).text();
 
     private static Source python(String text) {
+        assumeTrue(Fixture.workshop().toolchain(Language.PYTHON).isPresent(), "needs Python");
         return new Source(Language.PYTHON, "Raft", text, Optional.of(SOLUTION));
     }
 
