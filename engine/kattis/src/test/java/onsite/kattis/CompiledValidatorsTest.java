@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Validators in C and C++ are compiled as what they are.
+@Tag("slow")
 class CompiledValidatorsTest {
     @TempDir private Path parent = Path.of("");
 
