@@ -63,16 +63,19 @@ count_reports() { # FOLDER
             sub(/".*/, "", value)
             return value
         }
+        function skip(why) {
+            if (strict) failed++; else skipped++
+            if (strict) print "failed, because it was skipped: " test " " why
+        }
         # Skip what a test printed; it can look like XML.
         printing { printing = !/\]\]>/; next }
         /^ *<testcase / { test = attribute("classname") "." attribute("name"); tests++; decided = 0 }
         /^ *<(failure|error)[ >]/ && !decided { decided = 1; failed++; print "failed: " test }
         /^ *<flaky(Failure|Error)[ >]/ && !decided { decided = 1; print "flaky, passed on a second try: " test }
-        /^ *<skipped[ >\/]/ && !decided {
-            decided = 1
-            if (strict) failed++; else skipped++
-            if (strict) print "failed, because it was skipped: " test " " attribute("message")
-        }
+        /^ *<skipped[ >\/]/ && !decided { decided = 1; skip(attribute("message")) }
+        # A class that is skipped as a whole leaves an empty report.
+        /<testsuite / { test = attribute("name"); before = tests }
+        /^<\/testsuite>/ && tests == before { tests++; skip("as a whole") }
         /<!\[CDATA\[/ && !/\]\]>/ { printing = 1 }
         END { print tests - failed - skipped, failed + 0, skipped + 0 >counts }' || return
     # shellcheck disable=SC2046

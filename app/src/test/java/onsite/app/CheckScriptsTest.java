@@ -76,6 +76,16 @@ class CheckScriptsTest {
     }
 
     @Test
+    void aClassThatIsSkippedAsAWholeCountsToo() throws Exception {
+        write("reports/TEST-A.xml", REPORT);
+        write("reports/TEST-B.xml", "<testsuite name=\"B\" tests=\"0\">\n</testsuite>\n");
+
+        assertThat(part("strict=yes; count_reports reports"))
+                .contains("skipped: B as a whole")
+                .endsWith("\n2 passed, 2 failed, 0 skipped\nexit 1");
+    }
+
+    @Test
     void aPartFailsIfATestFailsIfItBreaksOffOrIfItRunsNothing() throws Exception {
         write("reports/TEST-A.xml", REPORT.replace("flakyFailure", "error"));
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class KeptCodeTest {
     }
 
     @Test
+    @Tag("slow")
     void katasInPythonCanUseTheSameNames() throws Exception {
         assertKept(names(200, "katas-python.txt"), CodeNames.ofPython(KATAS.resolve("python")));
     }
