@@ -28,7 +28,7 @@ import onsite.workshop.sandbox.Confinement.Mount;
 /// Rewrites submissions in Go, so that our scheduler decides which goroutine runs next.
 ///
 /// The program that does this, `go/weaver`, needs Go's own parser and type checker. We compile it
-/// once for each version of Go, which takes up to a minute.
+/// once for each version of Go, which takes about half a minute.
 final class GoWeaver {
     private static final long MEMORY_BYTES = 256L << 20;
     private static final Allowance ALLOWANCE =
@@ -37,6 +37,10 @@ final class GoWeaver {
             new EngineSource(
                     "go/weaver",
                     List.of("main.go", "names.go", "sharing.go", "statements.go", "weave.go"));
+
+    /// The same for the weaver and its library, or Go would compile their packages twice.
+    private static final List<String> COMPILER_FLAGS =
+            List.of("-trimpath", "-gcflags=all=-dwarf=false");
 
     /// In the sandbox, as [#LIBRARY].
     private static final Path PROGRAM = Path.of("/judge/weave");
@@ -86,7 +90,7 @@ final class GoWeaver {
         Path root = Path.of(answer.get(0));
         Map<String, String> sources = SOURCE.files();
         String name = "go-katas-" + answer.get(1) + "-" + Integer.toHexString(sources.hashCode());
-        Path folder = place.cache().toAbsolutePath().resolve(name);
+        Path folder = place.toolchains().toAbsolutePath().resolve(name);
         CacheFile.makeOnce(folder.resolve("weave"), () -> compile(root, folder, sources));
         return new GoWeaver(folder);
     }
@@ -110,7 +114,8 @@ final class GoWeaver {
     private static void compile(Path root, Path folder, Map<String, String> sources)
             throws IOException, InterruptedException {
         var go = new GoCommand(root, folder);
-        var build = new ArrayList<>(List.of("build", "-trimpath", "-ldflags=-s -w", "-o", "new"));
+        var build = new ArrayList<>(List.of("build", "-ldflags=-s -w", "-o", "new"));
+        build.addAll(COMPILER_FLAGS);
         for (var source : sources.entrySet()) {
             Files.writeString(folder.resolve(source.getKey()), source.getValue());
             build.add(source.getKey());
@@ -120,6 +125,7 @@ final class GoWeaver {
         Path library = Files.createDirectories(folder.resolve("library"));
         Set<String> present = go.run(List.of("list", "std")).lines().collect(Collectors.toSet());
         var list = new ArrayList<>(List.of("list", "-export", "-f", "{{.ImportPath}}={{.Export}}"));
+        list.addAll(COMPILER_FLAGS);
         GoCommand.output(List.of(program.toString(), "packages"), folder, Map.of())
                 .lines()
                 .filter(present::contains)

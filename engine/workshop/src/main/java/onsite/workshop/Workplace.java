@@ -19,6 +19,7 @@ public final class Workplace implements AutoCloseable {
     /// What everybody at the workshop uses.
     ///
     /// @param cache a folder of the workshop's own
+    /// @param toolchains see [#toolchains()]
     /// @param patient workers for programs whose time isn't measured
     /// @param explaining workers for what explains verdicts
     record Tools(
@@ -26,6 +27,7 @@ public final class Workplace implements AutoCloseable {
             StandardRunner runner,
             Sandbox sandbox,
             Path cache,
+            Path toolchains,
             Workers patient,
             Workers explaining) {}
 
@@ -51,6 +53,11 @@ public final class Workplace implements AutoCloseable {
     /// A folder of the workshop's own.
     public Path cache() {
         return tools.cache();
+    }
+
+    /// A folder for tools that take long to build. Other workshops may use it at the same time.
+    public Path toolchains() {
+        return tools.toolchains();
     }
 
     /// Lets the next program run, because the verdict on this one takes seconds and doesn't depend

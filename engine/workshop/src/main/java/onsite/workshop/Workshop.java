@@ -77,6 +77,7 @@ public final class Workshop implements AutoCloseable {
                         new StandardRunner(sandbox, libraries),
                         sandbox,
                         cache,
+                        toolchains,
                         new Workers(PATIENT * settings.workers(), new FairQueue<>()),
                         new Workers(settings.workers(), new FairQueue<>()));
         this.verdicts = new Workers(settings.workers(), new FairQueue<>());
