@@ -23,6 +23,7 @@ import onsite.app.submissions.SharedWorkshop;
 import onsite.app.web.Routes;
 import onsite.catalog.TeaserFiles;
 import onsite.catalog.snapshot.Content;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
@@ -102,16 +103,17 @@ public final class LabExercises implements Feature {
                             content.root(),
                             Labs.FOLDER,
                             getClass(),
-                            _ -> found(lab, shared)));
+                            depth -> found(lab, depth, shared)));
         }
         ExerciseCheck.unreadable(Labs.FOLDER, read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 
-    private static Found found(Lab lab, SharedWorkshop shared) throws InterruptedException {
+    private static Found found(Lab lab, CheckDepth depth, SharedWorkshop shared)
+            throws InterruptedException {
         try (Workplace place = shared.workshop().enter(Progress.NONE)) {
             var check = new LabCheck(place, lab);
-            return new Found(check.mistakes(), List.of(check.contents()));
+            return new Found(check.mistakes(depth), List.of(check.contents()));
         } catch (IOException e) {
             return new Found(List.of("The lab can't be run: " + e.getMessage()), List.of());
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import onsite.exercise.CheckDepth;
 import onsite.exercise.Language;
 import onsite.exercise.Progress;
 import onsite.labs.program.Rejected;
@@ -35,8 +36,9 @@ public record LabCheck(Workplace place, Lab lab) {
 
     /// Every solution passes, every broken version fails in its story, and the starting code runs.
     ///
+    /// @param depth for `SOLUTIONS`, the broken versions don't run
     /// @return a sentence for each mistake
-    public List<String> mistakes() throws IOException, InterruptedException {
+    public List<String> mistakes(CheckDepth depth) throws IOException, InterruptedException {
         var mistakes = new ArrayList<String>();
         if (broken() < BROKEN_MIN) {
             mistakes.add(
@@ -59,8 +61,10 @@ public record LabCheck(Workplace place, Lab lab) {
             for (Language language : Language.values()) {
                 solution(stage, language).ifPresent(found::add);
             }
-            for (Stage.Broken broken : stage.broken()) {
-                broken(stage, broken).ifPresent(found::add);
+            if (depth == CheckDepth.PROOF) {
+                for (Stage.Broken broken : stage.broken()) {
+                    broken(stage, broken).ifPresent(found::add);
+                }
             }
             for (Stage.Alternative other : stage.alternatives()) {
                 alternative(stage, other).ifPresent(found::add);
