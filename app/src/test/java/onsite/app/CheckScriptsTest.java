@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +95,24 @@ class CheckScriptsTest {
         assertThat(part("add_counts 5 0 0; false"))
                 .endsWith("5 passed, 1 failed, 0 skipped\nexit 1");
         assertThat(part("true")).contains("no test ran").endsWith("exit 1");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aJobInTheBackgroundStillFailsItsPart() throws Exception {
+        String job =
+                """
+                . "$scripts/idle.sh"
+                job() { say "niceness $(nice)"; %s; }
+                start_idle_job job say
+                count_step "the job" await_idle_job\
+                """;
+
+        assertThat(part(job.formatted("true")))
+                .contains("niceness 19")
+                .endsWith("1 passed, 0 failed, 0 skipped\nexit 0");
+        assertThat(part(job.formatted("false | cat")))
+                .endsWith("0 passed, 1 failed, 0 skipped\nexit 1");
     }
 
     @Test
