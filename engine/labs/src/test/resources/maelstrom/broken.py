@@ -44,7 +44,14 @@ class Kafka(right.Kafka):
 
 
 class LinKv(right.LinKv):
-    store = "seq-kv"
+    """Caches a read forever. Unlike a stale store, that shows even if one node gets all requests."""
+
+    cache = {}
+
+    def read(self, body):
+        if body["key"] not in self.cache:
+            self.cache[body["key"]] = yield from super().read(body)
+        return self.cache[body["key"]]
 
 
 class TxnRwRegister(right.TxnRwRegister):
