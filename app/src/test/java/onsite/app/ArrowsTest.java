@@ -431,8 +431,8 @@ class ArrowsTest {
                 .orShould()
                 .callMethod(Executors.class, "newVirtualThreadPerTaskExecutor")
                 .because(
-                        "reading from a process holds the carrier of a virtual thread, and the pages"
-                                + " are served by those")
+                        "reading from a process holds the carrier of a virtual thread, and a few"
+                                + " such reads would stop every other virtual thread")
                 .check(ALL);
     }
 }

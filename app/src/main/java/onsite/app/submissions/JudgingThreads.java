@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// The submissions that are being judged now.
 ///
 /// Each has a platform thread that waits in the judge's own queue: it reads from processes, which
-/// would hold the carrier of a virtual thread, and HTTP needs those. Thread-safe.
+/// would hold the carrier of a virtual thread. Thread-safe.
 final class JudgingThreads implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(JudgingThreads.class);
     private static final int MAX = 200;

@@ -32,7 +32,7 @@ public final class WebServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(WebServer.class);
 
     /// Everybody who waits for a verdict holds one.
-    private static final int GROUP_THREADS_MAX = 2000;
+    private static final int THREADS_MAX = 2000;
 
     private static final String LOOPBACK = "127.0.0.1";
 
@@ -102,9 +102,7 @@ public final class WebServer implements AutoCloseable {
                 Javalin.create(config -> {
                     config.jetty.modifyServer(server -> door.ifPresent(server::setHandler));
                     configure(config, site, guard, registry);
-                    if (door.isEmpty()) {
-                        usePlatformThreads(config);
-                    }
+                    usePlatformThreads(config);
                     latest.ifPresent(sites ->
                             follow(
                                     config,
@@ -137,12 +135,13 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    /// A template runs through reflection, which can pin a virtual thread to its carrier. If it
-    /// then waits for PostgreSQL on every carrier, none is left to deliver the response, and the
-    /// server hangs.
+    /// Nothing preempts a virtual thread, and each core has one carrier. So on two cores, two
+    /// requests that compute, or wait inside native code, would stop all others. The operating
+    /// system shares the cores among platform threads.
     private static void usePlatformThreads(JavalinConfig config) {
-        var threads = new QueuedThreadPool(GROUP_THREADS_MAX, 8);
+        var threads = new QueuedThreadPool(THREADS_MAX, 8);
         threads.setName("request");
+        threads.setDaemon(true);
         config.concurrency.useVirtualThreads = false;
         config.jetty.threadPool = threads;
     }
@@ -158,7 +157,6 @@ public final class WebServer implements AutoCloseable {
         config.startup.showJavalinBanner = false;
         config.startup.showOldJavalinVersionWarning = false;
         config.startup.startupWatcherEnabled = false;
-        config.concurrency.useVirtualThreads = true;
         var methods = new Methods(config);
         config.jetty.modifyHttpConfiguration(http -> http.setSendServerVersion(false));
         var metrics = new HttpMetrics(registry);
