@@ -159,8 +159,12 @@ class MeaningTest {
 
     @Test
     void searchFindsAnExerciseInOtherWords() throws Exception {
-        assertThat(page("/search?q=staircase+with+hops"))
-                .contains("Similar in meaning", "/problems/climbing-stairs");
+        String found;
+        do { // each of these waits a moment for the exercises to be embedded
+            found = page("/search?q=staircase+with+hops");
+        } while (found.contains("still getting ready"));
+
+        assertThat(found).contains("Similar in meaning", "/problems/climbing-stairs");
         assertThat(page("/search?q=two+sum")).doesNotContain("Similar in meaning");
         assertThat(page("/search?q=banana+bread+recipe")).contains("No results");
     }

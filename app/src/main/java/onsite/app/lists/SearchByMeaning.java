@@ -3,7 +3,12 @@ package onsite.app.lists;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import onsite.app.practice.ExerciseSearch.Found;
 import onsite.app.practice.ExerciseSearch.Rank;
 import onsite.exercise.Exercise;
@@ -11,7 +16,10 @@ import onsite.listening.models.Embedder;
 import onsite.listening.models.Model;
 import onsite.listening.models.Models;
 
-/// Finds exercises that somebody describes in other words than ours. Thread-safe.
+/// Finds exercises that somebody describes in other words than ours.
+///
+/// Embedding all exercises takes seconds, so one thread does it in the background, starting with
+/// the first search. A request only embeds what was typed. Thread-safe.
 final class SearchByMeaning {
     /// With this many results by their words, nobody needs more.
     private static final int ENOUGH = 3;
@@ -20,49 +28,102 @@ final class SearchByMeaning {
     private static final double SIMILAR = 0.4;
     private static final int BEGINNING = 200; // characters of a statement
 
+    /// Enough for a few new exercises. A browser opens only six connections, so searches that wait
+    /// longer would hold up its other requests.
+    private static final int PATIENCE_MILLIS = 500;
+
     private final Models models;
-    private final AtomicBoolean prepared = new AtomicBoolean();
+    private final Executor background;
+
+    /// By the text from [#about]. The embedder's own cache forgets them when a group has many.
+    private final Map<String, float[]> vectors = new ConcurrentHashMap<>();
+
+    /// @param exercises the closest first
+    /// @param partial whether some exercises weren't compared, because they aren't embedded yet
+    record Similar(List<Exercise> exercises, boolean partial) {
+        static final Similar NONE = new Similar(List.of(), false);
+    }
 
     SearchByMeaning(Models models) {
-        this.models = models;
+        this(models, oneThread());
     }
 
-    /// The closest first. Empty without the model, or if the words found what was wanted.
-    List<Exercise> beside(List<Found> byWords, List<Exercise> all, String typed) {
-        if (models.find(Model.MEANING).isEmpty()) {
-            return List.of();
+    /// @param background runs one task at a time
+    SearchByMeaning(Models models, Executor background) {
+        this.models = models;
+        this.background = background;
+    }
+
+    /// Its thread ends when there's nothing to do.
+    private static Executor oneThread() {
+        var threads = Thread.ofPlatform().daemon().name("preparing-search").factory();
+        return new ThreadPoolExecutor(
+                0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+    }
+
+    /// Finds nothing without the model, or if the words found what was wanted.
+    Similar beside(List<Found> byWords, List<Exercise> all, String typed) {
+        if (models.find(Model.MEANING).isEmpty() || models.trouble().isPresent()) {
+            return Similar.NONE;
         }
+        CountDownLatch embedded = prepare(all);
         if (byWords.size() >= ENOUGH
                 || byWords.stream().anyMatch(found -> found.match().rank() != Rank.IN_TEXT)) {
-            prepare(all);
-            return List.of();
+            return Similar.NONE;
         }
+        boolean partial = !await(embedded);
+        if (vectors.isEmpty()) { // the model may still be loading
+            return new Similar(List.of(), partial);
+        }
+        float[] wanted = models.embedder().orElseThrow().embed(typed);
         List<Exercise> known = byWords.stream().map(Found::exercise).toList();
-        return models.embedder().stream()
-                .flatMap(embedder ->
-                        all.stream()
-                                .map(each -> Map.entry(each, similarity(embedder, typed, each))))
-                .filter(each -> each.getValue() >= SIMILAR && !known.contains(each.getKey()))
-                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .limit(RESULTS_MAX)
-                .map(Map.Entry::getKey)
-                .toList();
+        List<Exercise> closest =
+                all.stream()
+                        .map(each -> Map.entry(each, similarity(wanted, each)))
+                        .filter(each -> each.getValue() >= SIMILAR)
+                        .filter(each -> !known.contains(each.getKey()))
+                        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                        .limit(RESULTS_MAX)
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return new Similar(closest, partial);
     }
 
-    /// Reading all exercises takes a few seconds, so it starts with the first search.
-    private void prepare(List<Exercise> all) {
-        if (!prepared.getAndSet(true)) {
-            Thread.ofPlatform()
-                    .daemon()
-                    .name("preparing-search")
-                    .start(() ->
-                            models.embedder()
-                                    .ifPresent(it -> all.forEach(each -> it.embed(about(each)))));
+    /// @return a latch that opens when all of them are embedded
+    private CountDownLatch prepare(List<Exercise> all) {
+        List<Exercise> missing =
+                all.stream().filter(each -> !vectors.containsKey(about(each))).toList();
+        if (missing.isEmpty()) {
+            return new CountDownLatch(0);
+        }
+        var embedded = new CountDownLatch(1);
+        background.execute(() -> {
+            try {
+                models.embedder().ifPresent(embedder -> embed(embedder, missing));
+            } finally {
+                embedded.countDown();
+            }
+        });
+        return embedded;
+    }
+
+    private void embed(Embedder embedder, List<Exercise> exercises) {
+        exercises.forEach(each -> vectors.computeIfAbsent(about(each), embedder::embed));
+    }
+
+    private static boolean await(CountDownLatch embedded) {
+        try {
+            return embedded.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
-    private static double similarity(Embedder embedder, String typed, Exercise exercise) {
-        return embedder.similarity(typed, about(exercise));
+    /// 0 until the exercise is embedded.
+    private double similarity(float[] wanted, Exercise exercise) {
+        float[] vector = vectors.get(about(exercise));
+        return vector == null ? 0 : Embedder.similarity(wanted, vector);
     }
 
     private static String about(Exercise exercise) {

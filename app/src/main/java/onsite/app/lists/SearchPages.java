@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.desk.House;
 import onsite.app.desk.Visit;
+import onsite.app.lists.SearchByMeaning.Similar;
 import onsite.app.practice.Area;
 import onsite.app.practice.Excerpt;
 import onsite.app.practice.ExerciseSearch.Found;
@@ -24,6 +25,7 @@ import onsite.app.practice.KnownList;
 import onsite.app.practice.LazyContent;
 import onsite.app.practice.ProblemQuery;
 import onsite.app.practice.ProblemQuery.State;
+import onsite.app.store.Memo;
 import onsite.app.web.Chrome;
 import onsite.app.web.Forms;
 import onsite.app.web.Routes;
@@ -46,6 +48,7 @@ public final class SearchPages implements Routes {
 
     private final House house;
     private final SearchByMeaning byMeaning;
+    private final Memo<Spelling> spelling = new Memo<>();
     private final LazyContent<List<Exercise>> pages = new LazyContent<>(this::pages);
 
     public SearchPages(House house) {
@@ -100,12 +103,13 @@ public final class SearchPages implements Routes {
                                                 kinds.indexOf(found.exercise().id().kind())))
                         .map(found -> item(found, standings, areas))
                         .toList();
-        Stream<Item> similar =
-                hasWords
-                        ? byMeaning.beside(matches, exercises(all), typed).stream()
-                                .map(each -> standings.item(each, Optional.empty()).in(SIMILAR))
-                        : Stream.empty();
-        var view = new SearchView(typed, meant, Stream.concat(items.stream(), similar).toList());
+        Similar similar =
+                hasWords ? byMeaning.beside(matches, exercises(all), typed) : Similar.NONE;
+        Stream<Item> more =
+                similar.exercises().stream()
+                        .map(each -> standings.item(each, Optional.empty()).in(SIMILAR));
+        List<Item> shown = Stream.concat(items.stream(), more).toList();
+        var view = new SearchView(typed, meant, shown, similar.partial());
         house.show(context, "lists/search", view.title(), Chrome.Section.PRACTICE, view);
     }
 
@@ -130,16 +134,17 @@ public final class SearchPages implements Routes {
         if (found.filter(rank -> rank != Rank.IN_TEXT || !typed.contains(" ")).isPresent()) {
             return typed;
         }
-        return new Spelling(all.stream().flatMap(SearchPages::texts))
-                .guesses(typed).stream()
-                        .flatMap(guess ->
-                                best(house.search().find(all.stream(), guess))
-                                        .map(rank -> Map.entry(guess, rank))
-                                        .stream())
-                        .filter(guess -> found.isEmpty() || guess.getValue() == Rank.NAMED)
-                        .min(Map.Entry.comparingByValue())
-                        .map(Map.Entry::getKey)
-                        .orElse(typed);
+        Spelling words =
+                spelling.get(all, () -> new Spelling(all.stream().flatMap(SearchPages::texts)));
+        return words.guesses(typed).stream()
+                .flatMap(guess ->
+                        best(house.search().find(all.stream(), guess))
+                                .map(rank -> Map.entry(guess, rank))
+                                .stream())
+                .filter(guess -> found.isEmpty() || guess.getValue() == Rank.NAMED)
+                .min(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(typed);
     }
 
     private static Optional<Rank> best(List<Found> matches) {

@@ -12,7 +12,8 @@ import onsite.catalog.text.Wording;
 /// @param typed what the visitor searched for
 /// @param meant what was searched for instead; the same unless a word seemed mistyped
 /// @param items the best first
-public record SearchView(String typed, String meant, List<Item> items) {
+/// @param partial whether the search by meaning isn't ready for all exercises yet
+public record SearchView(String typed, String meant, List<Item> items, boolean partial) {
     public String title() {
         if (typed.isEmpty()) {
             return "Search";

@@ -4,6 +4,7 @@
 <div class="page found" id="results">
   <h1 id="count">${view.title()}</h1>
   @if(!view.meant().equals(view.typed()))<p class="lead">You typed “${view.typed()}”.</p>@endif
+  @if(view.partial())<p class="lead">Search by meaning is still getting ready. Reload in a few seconds for more results.</p>@endif
   @if(view.items().isEmpty())
   @template.web.empty(title = view.typed().isEmpty() ? "What are you looking for?" : "Try fewer words", text = "Search by name, topic, company or LeetCode number.", action = "Browse all exercises", address = "/practice")
   @else
