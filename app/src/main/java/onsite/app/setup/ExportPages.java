@@ -37,7 +37,7 @@ public final class ExportPages implements Routes {
     /// An export reads the whole journal, so each person gets one at a time.
     private final PerPerson<Semaphore> exporting = new PerPerson<>(_ -> new Semaphore(1));
 
-    /// An import holds both journals in memory, so a person's imports wait for each other.
+    /// An upload waits in a temporary file, so each person gets one at a time.
     private final PerPerson<Object> importing = new PerPerson<>(_ -> new Object());
 
     public ExportPages(House house) {

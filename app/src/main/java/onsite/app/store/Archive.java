@@ -78,15 +78,18 @@ public final class Archive {
     }
 
     /// Streams the rows one at a time, so that memory use doesn't grow with their number. Leaves
-    /// out damaged rows and anything saved while the export runs.
+    /// out damaged rows and anything saved while the export runs. Exports take turns, so `out`
+    /// should be quick if others share the store.
     ///
     /// @param at the time to record in the export
     public void write(OutputStream out, Instant at) throws IOException {
         try (JsonGenerator json = JSON.getFactory().createGenerator(out)) {
-            store.snapshot(handle -> {
-                write(handle, json, at);
-                return at;
-            });
+            Function<Handle, Instant> writing =
+                    handle -> {
+                        write(handle, json, at);
+                        return at;
+                    };
+            store.exports().inTurn(() -> store.snapshot(writing));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -162,11 +165,8 @@ public final class Archive {
             try (OutputStream out = Files.newOutputStream(copy)) {
                 in.transferTo(out);
             }
-            try {
-                return read(copy, Optional.of(new JudgementSpans(file)), name, replace, now);
-            } catch (JudgementSpans.Unusual e) { // nothing has been written yet
-                return read(copy, Optional.empty(), name, replace, now);
-            }
+            // Only now, so that a slow upload holds up nobody.
+            return store.imports().inTurn(() -> readCopy(copy, file, name, replace, now));
         } catch (JdbiException | FlywayException e) {
             throw store.explained(e);
         } catch (StreamConstraintsException e) {
@@ -186,6 +186,16 @@ public final class Archive {
             throw new StoreException(name + " isn't an Onsite export: it isn't text.", e);
         } finally {
             Files.deleteIfExists(copy);
+        }
+    }
+
+    private Imported readCopy(
+            Path path, RandomAccessFile file, String name, Predicate<Difference> take, Instant now)
+            throws IOException {
+        try {
+            return read(path, Optional.of(new JudgementSpans(file)), name, take, now);
+        } catch (JudgementSpans.Unusual e) { // nothing has been written yet
+            return read(path, Optional.empty(), name, take, now);
         }
     }
 

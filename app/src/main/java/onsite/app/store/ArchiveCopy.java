@@ -2,7 +2,6 @@ package onsite.app.store;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Gatherers;
 import onsite.app.store.EntryMerge.Row;
 import onsite.exercise.ExerciseId;
 import org.jdbi.v3.core.Handle;
@@ -19,11 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds what somebody did according to another database to a person's journal, in [Batches].
 final class ArchiveCopy {
-    private static final int ENTRIES_AT_ONCE = 1_000;
-
-    /// An entry's indexes cost about as much as this much text.
-    private static final int ENTRY_CHARACTERS = 400;
-
     private final Store from;
     private final Store store;
     private final Journal to;
@@ -40,9 +33,6 @@ final class ArchiveCopy {
     /// What others have added since the journal was compared, such as a second import of this file.
     private final Set<Row> meanwhile = new HashSet<>();
 
-    /// The newest entry that this has seen.
-    private long seen;
-
     /// @param replace where the other database's version should count
     ArchiveCopy(Store from, Store store, Journal to, Predicate<Difference> replace, Instant now) {
         this.replace = replace;
@@ -50,7 +40,7 @@ final class ArchiveCopy {
         this.from = from;
         this.store = store;
         this.to = to;
-        this.batches = new Batches(store);
+        this.batches = new Batches(store, to.person(), meanwhile::add);
     }
 
     /// Ratings go in before their submissions, or a running server would rate those itself.
@@ -162,11 +152,10 @@ final class ArchiveCopy {
     }
 
     private void copyEntries() {
-        seen = store.read(ArchiveCopy::newest);
         var merge =
                 new EntryMerge(
-                        store.read(handle -> entries(handle, to.person(), 0)),
-                        from.read(other -> entries(other, Person.LOCAL, 0)));
+                        store.read(handle -> Batches.entries(handle, to.person(), 0)),
+                        from.read(other -> Batches.entries(other, Person.LOCAL, 0)));
         List<Row> rows = new ArrayList<>(merge.missing());
         rows.forEach(row -> addedEntries.merge(word(row), 1, Integer::sum));
         for (EntryMerge.Conflict conflict : merge.conflicts()) {
@@ -188,48 +177,20 @@ final class ArchiveCopy {
                 differences.add(difference);
             }
         }
-        for (List<Row> some :
-                rows.stream().gather(Gatherers.windowFixed(ENTRIES_AT_ONCE)).toList()) {
-            int size =
-                    some.stream()
-                            .mapToInt(row -> String.valueOf(row.body()).length() + ENTRY_CHARACTERS)
-                            .sum();
-            batches.add(size, (handle, statements) -> insert(some, handle, statements));
-        }
-    }
-
-    private void insert(List<Row> rows, Handle handle, Statements statements) {
-        meanwhile.addAll(entries(handle, to.person(), seen));
         for (Row row : rows) {
-            if (!meanwhile.contains(row)) {
-                statements.run(
-                        "insert into entries (person, kind, id, body, at) values (?, ?, ?, ?, ?)",
-                        Arrays.<@Nullable Object>asList(
-                                to.person().n(), row.kind(), row.id(), row.body(), row.at()));
-            }
+            batches.add(
+                    String.valueOf(row.body()).length(),
+                    (handle, statements) -> insert(row, handle, statements));
         }
-        Transcripts.eraseReplaced(handle, to.person());
-        seen = newest(handle);
     }
 
-    private static long newest(Handle handle) {
-        return handle.createQuery("select coalesce(max(n), 0) from entries")
-                .mapTo(Long.class)
-                .one();
-    }
-
-    private static List<Row> entries(Handle handle, Person person, long after) {
-        return handle.select(
-                        "select kind, id, body, at from entries where person + 0 = ? and n > ? order by n",
-                        person.n(),
-                        after)
-                .map((row, _) ->
-                        new Row(
-                                row.getString(1),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getLong(4)))
-                .list();
+    private void insert(Row row, Handle handle, Statements statements) {
+        if (!meanwhile.contains(row)) {
+            batches.insert(statements, row);
+        }
+        if (row.kind().equals(Kind.TRANSCRIPT.word())) {
+            Transcripts.eraseReplaced(handle, to.person());
+        }
     }
 
     /// Cards and exercises that the person rated are counted by themselves.

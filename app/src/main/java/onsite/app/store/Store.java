@@ -18,8 +18,8 @@ import org.jdbi.v3.core.JdbiException;
 /// The database: a SQLite file for one person, or PostgreSQL for a group. Both get the same SQL.
 ///
 /// There is one writer at a time, so that rows become visible in the order of their numbers. Inside
-/// this process writers wait on a lock of ours, because waiting on the database's own would hold
-/// the carrier of a virtual thread.
+/// this process, writers wait on a fair lock of ours, without holding a connection. Everybody waits
+/// for a transaction, so compute before it begins, and write many rows in [Batches].
 ///
 /// A commit is on the disk when it returns.
 ///
@@ -28,7 +28,9 @@ public final class Store implements AutoCloseable {
     private final Engine engine;
     private final HikariDataSource source;
     private final Jdbi jdbi;
-    private final ReentrantLock writing = new ReentrantLock();
+    private final ReentrantLock writing = new ReentrantLock(true);
+    private final Turns imports = new Turns();
+    private final Turns exports = new Turns();
     private final Optional<DataFile> file;
     private final Backups backups;
     private final QueryCache cache;
@@ -140,6 +142,19 @@ public final class Store implements AutoCloseable {
 
     QueryCache cache() {
         return cache;
+    }
+
+    Turns imports() {
+        return imports;
+    }
+
+    Turns exports() {
+        return exports;
+    }
+
+    /// Whether a thread of this program is waiting to write.
+    boolean hasWaitingWriter() {
+        return writing.hasQueuedThreads();
     }
 
     /// How often somebody has read from the database.

@@ -21,6 +21,8 @@
 ///   even an empty one, so that older versions refuse the database ([Newer]).
 /// - **One SQL.** [Engine] has the few things that SQLite and PostgreSQL do differently. Both let
 ///   one program write at a time, so that whoever has read up to an entry misses none.
+/// - **Nobody keeps the writer for long.** Whatever adds many rows uses [Batches]. Imports take
+///   [Turns], and so do exports.
 /// - **Old data.** Only migrations know what older tables looked like. They run on the database in
 ///   one transaction, after a backup, and on old exports, which [Archive] loads into a temporary
 ///   database first. Judgements stay in the file meanwhile ([JudgementSpans]).

@@ -17,6 +17,7 @@ import onsite.app.desk.House;
 import onsite.app.rounds.RoundItem;
 import onsite.app.store.Done;
 import onsite.app.store.OwnExercise;
+import onsite.app.store.Turns;
 import onsite.app.systemdesign.Edits.Edited;
 import onsite.app.systemdesign.InterviewRoutes.Held;
 import onsite.app.web.Forms;
@@ -44,14 +45,14 @@ final class InterviewActions {
 
     private final House house;
     private final InterviewRoutes routes;
-    private final Simulations simulations;
+    private final Turns simulations;
 
     private interface Action {
         /// @return the part of the address behind the interview's own, such as `?at=feed`
         String act(Context context, Held held);
     }
 
-    InterviewActions(House house, InterviewRoutes routes, Simulations simulations) {
+    InterviewActions(House house, InterviewRoutes routes, Turns simulations) {
         this.house = house;
         this.routes = routes;
         this.simulations = simulations;

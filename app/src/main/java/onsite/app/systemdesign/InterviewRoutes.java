@@ -23,6 +23,7 @@ import onsite.app.store.Kind;
 import onsite.app.store.SubmissionId;
 import onsite.app.store.TalkLog;
 import onsite.app.store.TalkLog.Said;
+import onsite.app.store.Turns;
 import onsite.app.web.Chrome;
 import onsite.app.web.Guard;
 import onsite.app.web.Moment;
@@ -67,9 +68,7 @@ final class InterviewRoutes implements Routes {
     }
 
     InterviewRoutes(
-            House house,
-            Supplier<SortedMap<Slug, DesignInterview>> interviews,
-            Simulations simulations) {
+            House house, Supplier<SortedMap<Slug, DesignInterview>> interviews, Turns simulations) {
         this.house = house;
         this.interviews = interviews;
         actions = new InterviewActions(house, this, simulations);

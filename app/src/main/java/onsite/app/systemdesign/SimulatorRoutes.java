@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.desk.House;
+import onsite.app.store.Turns;
 import onsite.app.web.Chrome;
 import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
@@ -59,9 +60,9 @@ final class SimulatorRoutes implements Routes {
             """;
 
     private final House house;
-    private final Simulations simulations;
+    private final Turns simulations;
 
-    SimulatorRoutes(House house, Simulations simulations) {
+    SimulatorRoutes(House house, Turns simulations) {
         this.house = house;
         this.simulations = simulations;
     }

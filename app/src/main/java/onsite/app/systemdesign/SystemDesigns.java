@@ -14,6 +14,7 @@ import onsite.app.practice.LazyContent;
 import onsite.app.practice.Listing;
 import onsite.app.practice.Shelf;
 import onsite.app.store.Journal;
+import onsite.app.store.Turns;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.web.Routes;
 import onsite.app.web.Tab;
@@ -54,7 +55,7 @@ public final class SystemDesigns implements Feature {
 
     @Override
     public Routes pages(House house) {
-        var simulations = new Simulations();
+        var simulations = new Turns();
         return routes -> {
             new InterviewRoutes(house, () -> designs.of(house.content()).all(), simulations)
                     .addTo(routes);

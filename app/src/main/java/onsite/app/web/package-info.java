@@ -6,6 +6,10 @@
 /// forgery). [OwnerOnly] refuses other accounts on this machine. In a group, routes declare their
 /// [Access] instead, and a request has a [Visitor]. Bodies that are too large are refused, too.
 ///
+/// Each request has a platform thread, so a slow one holds up nobody else, unless it holds a lock
+/// or the database's writer. Work that takes a core for seconds waits for its turn
+/// ([onsite.app.store.Turns]), or runs in the background.
+///
 /// To add a page:
 ///
 /// - Write a `…Pages` class with the routes, and a `…View` record with what the template shows.
