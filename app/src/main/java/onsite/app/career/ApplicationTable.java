@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,12 +16,10 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import onsite.app.store.Applications;
+import onsite.app.store.Applications.Listed;
 import onsite.app.store.Journal;
-import onsite.app.store.SubmissionId;
 import onsite.app.text.Words;
 import onsite.career.application.Application;
 import onsite.career.application.Appointment;
@@ -36,21 +35,22 @@ import onsite.exercise.Identified;
 /// header, the columns are company, role, date applied and link.
 final class ApplicationTable {
     /// What people call each column.
-    private static final Map<String, String> HEADERS =
+    private static final Map<String, Pattern> HEADERS =
             Map.ofEntries(
-                    Map.entry("company", "company|companyname|employer|organi[sz]ation"),
-                    Map.entry("role", "role|position|title|job|jobtitle"),
-                    Map.entry(
-                            "on", "applied|appliedon|dateapplied|applieddate|applicationdate|date"),
-                    Map.entry("stage", "stage|status"),
-                    Map.entry("link", "link|url|posting|job(link|url|posting)"),
-                    Map.entry("contact", "contact|contactname|recruiter"),
-                    Map.entry("email", "email|contactemail|recruiteremail"),
-                    Map.entry("notes", "notes?|comments?"),
-                    Map.entry("date", "interview|interviewdate|nextinterview"),
-                    Map.entry("time", "time|interviewtime"),
-                    Map.entry("date2", "offerdeadline"));
+                    column("company", "company|companyname|employer|organi[sz]ation"),
+                    column("role", "role|position|title|job|jobtitle"),
+                    column("on", "applied|appliedon|dateapplied|applieddate|applicationdate|date"),
+                    column("stage", "stage|status"),
+                    column("link", "link|url|posting|job(link|url|posting)"),
+                    column("contact", "contact|contactname|recruiter"),
+                    column("email", "email|contactemail|recruiteremail"),
+                    column("notes", "notes?|comments?"),
+                    column("date", "interview|interviewdate|nextinterview"),
+                    column("time", "time|interviewtime"),
+                    column("date2", "offerdeadline"));
 
+    private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}]");
+    private static final Pattern BLANK = Pattern.compile("(?i)|-|n/a");
     private static final List<String> USUAL = List.of("Company", "Role", "Applied", "Link");
     private static final Pattern NUMERIC =
             Pattern.compile("([0-9]{1,2})[/-]([0-9]{1,2})[/-]([0-9]{4}|[0-9]{2})");
@@ -61,11 +61,9 @@ final class ApplicationTable {
         DMY
     }
 
-    /// @param on the day of the application
-    private record Listed(Application application, LocalDate on) {}
-
     private final LocalDate today;
     private final List<String> header;
+    private final List<String> fields;
     private final Optional<Order> order;
     private final List<Listed> listed = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
@@ -78,6 +76,7 @@ final class ApplicationTable {
         int head = header(all);
         List<Csv.Row> rows = all.subList(head + 1, all.size());
         this.header = head < 0 ? USUAL : all.get(head).cells();
+        this.fields = header.stream().map(ApplicationTable::field).toList();
         this.skipped = all.subList(0, Math.max(0, head));
         this.order = order.or(() -> order(rows));
         // One row with an empty cell too many may have a comma in its text. All of them don't.
@@ -124,19 +123,26 @@ final class ApplicationTable {
 
     /// By the separator that gives the widest header, or else the most cells.
     private static List<Csv.Row> split(String text) {
+        record Split(List<Csv.Row> rows, int columns, int cells) {}
         return Stream.of('\t', ',', ';', '|')
                 .map(separator -> Csv.rows(text, separator))
-                .max(
-                        Comparator.comparingInt((List<Csv.Row> rows) ->
-                                        header(rows) < 0
-                                                ? 0
-                                                : rows.get(header(rows)).cells().size())
-                                .thenComparingInt(rows ->
-                                        rows.stream()
-                                                .mapToInt(row -> row.cells().size())
-                                                .min()
-                                                .orElse(0)))
-                .orElseThrow();
+                .map(rows -> new Split(rows, columns(rows), fewestCells(rows)))
+                .max(Comparator.comparingInt(Split::columns).thenComparingInt(Split::cells))
+                .orElseThrow()
+                .rows();
+    }
+
+    private static int columns(List<Csv.Row> rows) {
+        int head = header(rows);
+        return head < 0 ? 0 : rows.get(head).cells().size();
+    }
+
+    private static int fewestCells(List<Csv.Row> rows) {
+        return rows.stream().mapToInt(row -> row.cells().size()).min().orElse(0);
+    }
+
+    private static Map.Entry<String, Pattern> column(String field, String names) {
+        return Map.entry(field, Pattern.compile(names));
     }
 
     private static int header(List<Csv.Row> rows) {
@@ -153,14 +159,14 @@ final class ApplicationTable {
     private static String field(String name) {
         String letters = letters(name);
         return HEADERS.entrySet().stream()
-                .filter(each -> letters.matches(each.getValue()))
+                .filter(each -> each.getValue().matcher(letters).matches())
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse("");
     }
 
     private static String letters(String text) {
-        return text.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}]", "");
+        return NO_LETTER.matcher(text.toLowerCase(Locale.ROOT)).replaceAll("");
     }
 
     private static Optional<Order> order(List<Csv.Row> rows) {
@@ -200,10 +206,10 @@ final class ApplicationTable {
         Map<String, String> columns = new LinkedHashMap<>();
         List<String> notes = new ArrayList<>();
         for (int i = 0; i < Math.min(header.size(), row.cells().size()); i++) {
-            String field = field(header.get(i));
+            String field = fields.get(i);
             String cell = row.cells().get(i);
             boolean known = !field.isEmpty() && columns.putIfAbsent(field, header.get(i)) == null;
-            if (cell.matches("(?i)|-|n/a")) {
+            if (BLANK.matcher(cell).matches()) {
                 continue;
             }
             if (known && !field.equals("notes")) {
@@ -274,35 +280,17 @@ final class ApplicationTable {
     ///
     /// @return what happened, in sentences
     List<String> addTo(Journal journal, ZoneId zone, Instant now, RandomGenerator random) {
-        Applications applications = journal.applications();
-        List<String> known = new ArrayList<>();
-        List<Application> moved = new ArrayList<>();
-        journal.together(() -> {
-            Set<String> there =
-                    applications.all(zone).stream()
-                            .map(each -> name(each.now()).toLowerCase(Locale.ROOT))
-                            .collect(Collectors.toSet());
-            for (Listed each : listed) {
-                Application application = each.application();
-                if (there.contains(name(application).toLowerCase(Locale.ROOT))) {
-                    known.add(name(application));
-                    continue;
-                }
-                SubmissionId id = SubmissionId.next(now, random);
-                Application sent = application.at(Stage.APPLIED).with(application.dates());
-                applications.begin(id, sent, Optional.of(each.on()), now);
-                if (!sent.equals(application)) {
-                    applications.add(id, application, Optional.empty(), now);
-                    moved.add(application);
-                }
-            }
-        });
+        List<Listed> added =
+                journal.applications().addMissing(listed, ApplicationTable::key, zone, now, random);
+        Set<Listed> isNew = new HashSet<>(added);
+        List<String> known =
+                listed.stream()
+                        .filter(each -> !isNew.contains(each))
+                        .map(each -> name(each.application()))
+                        .toList();
         List<String> sentences = new ArrayList<>();
-        sentences.add(
-                "Added "
-                        + Words.count(listed.size() - known.size(), "application", "applications")
-                        + ".");
-        if (!moved.isEmpty()) {
+        sentences.add("Added " + Words.count(added.size(), "application", "applications") + ".");
+        if (added.stream().anyMatch(Listed::hasMoved)) {
             sentences.add(
                     "Stages after \"Applied\" count from today. To correct one, open the application and choose \"Fix a mistake\".");
         }
@@ -317,6 +305,10 @@ final class ApplicationTable {
                             + " above the header.");
         }
         return sentences;
+    }
+
+    private static String key(Application application) {
+        return name(application).toLowerCase(Locale.ROOT);
     }
 
     private static String name(Application application) {

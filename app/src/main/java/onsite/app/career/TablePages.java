@@ -7,8 +7,13 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import onsite.app.desk.House;
+import onsite.app.desk.Visit;
+import onsite.app.store.DiskFull;
+import onsite.app.store.StoreBusy;
+import onsite.app.store.StoreException;
 import onsite.app.web.Chrome;
 import onsite.app.web.Forms;
+import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.exercise.Identified;
 
@@ -45,16 +50,21 @@ public final class TablePages implements Routes {
                         Identified.of(ApplicationTable.Order.class, order),
                         LocalDate.ofInstant(house.now(), house.zone()));
         if (table.problems().isEmpty()) {
-            List<String> done =
-                    table.addTo(
-                            house.visit(context).journal(),
-                            house.zone(),
-                            house.now(),
-                            house.random());
-            show(context, new View("", order, List.of(), done));
+            show(context, new View("", order, List.of(), added(table, house.visit(context))));
         } else {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
             show(context, new View(text, order, table.problems(), List.of()));
+        }
+    }
+
+    private List<String> added(ApplicationTable table, Visit visit) {
+        try {
+            return table.addTo(visit.journal(), house.zone(), house.now(), house.random());
+        } catch (StoreException e) {
+            if (e.getCause() instanceof DiskFull || e.getCause() instanceof StoreBusy) {
+                throw new Refusal(503, "Only some were added", String.valueOf(e.getMessage()));
+            }
+            throw e;
         }
     }
 }

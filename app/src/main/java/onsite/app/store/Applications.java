@@ -5,13 +5,19 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import onsite.app.store.EntryMerge.Row;
 import onsite.career.application.Application;
 import onsite.career.application.Board;
 import onsite.career.application.Letter;
+import onsite.career.application.Stage;
 import onsite.career.application.Tracked;
 import onsite.career.application.Tracked.Change;
 
@@ -22,10 +28,12 @@ public final class Applications {
     public static final int NOTES_MAX = 100_000;
 
     private final Store store;
+    private final Person person;
     private final Entries<Entered> changes;
 
     Applications(Store store, Journal journal) {
         this.store = store;
+        this.person = journal.person();
         this.changes = journal.entries(Kind.APPLICATION);
     }
 
@@ -45,7 +53,8 @@ public final class Applications {
 
     /// The id of the application that an entry belongs to.
     static String application(String entry) {
-        return entry.replaceFirst("/.*", "");
+        int slash = entry.indexOf('/');
+        return slash < 0 ? entry : entry.substring(0, slash);
     }
 
     private Map<SubmissionId, List<Entered>> entered() {
@@ -102,8 +111,8 @@ public final class Applications {
         store.together(() -> {
             // Changes keep their order even if the clock was set back.
             Instant at =
-                    entered().getOrDefault(id, List.of()).stream()
-                            .map(last -> last.at().plusMillis(1))
+                    changes.current(id.text() + "/").stream()
+                            .map(last -> last.body().at().plusMillis(1))
                             .reduce(now, (a, b) -> a.isAfter(b) ? a : b);
             changes.put(id(id, at), new Entered(after, sent, at, Optional.empty()), at);
         });
@@ -113,6 +122,73 @@ public final class Applications {
     public void begin(
             SubmissionId id, Application application, Optional<LocalDate> on, Instant now) {
         changes.put(id(id, now), new Entered(application, Optional.empty(), now, on), now);
+    }
+
+    /// An application from a list.
+    ///
+    /// @param on the day on which the person sent it
+    public record Listed(Application application, LocalDate on) {
+        /// As it was on that day.
+        private Application sent() {
+            return application.at(Stage.APPLIED).with(application.dates());
+        }
+
+        /// Whether something has happened since.
+        public boolean hasMoved() {
+            return !sent().equals(application);
+        }
+    }
+
+    /// Adds the applications that aren't there yet, in [Batches].
+    ///
+    /// @param key is equal for two applications for the same job
+    /// @return those that it added
+    public List<Listed> addMissing(
+            List<Listed> all,
+            Function<Application, String> key,
+            ZoneId zone,
+            Instant now,
+            RandomGenerator random) {
+        Set<String> there = new HashSet<>();
+        var batches = new Batches(store, person, row -> after(row).map(key).ifPresent(there::add));
+        all(zone).forEach(each -> there.add(key.apply(each.now())));
+        List<Listed> added = new ArrayList<>();
+        for (Listed each : all) {
+            String name = key.apply(each.application());
+            if (there.contains(name)) {
+                continue;
+            }
+            List<Row> rows = rows(SubmissionId.next(now, random), each, now);
+            batches.add(
+                    rows.stream().mapToInt(row -> String.valueOf(row.body()).length()).sum(),
+                    (_, statements) -> {
+                        if (!there.contains(name)) {
+                            rows.forEach(row -> batches.insert(statements, row));
+                            added.add(each);
+                        }
+                    });
+        }
+        batches.write();
+        return added;
+    }
+
+    /// Empty unless the row is a change of an application.
+    private static Optional<Application> after(Row row) {
+        return Optional.ofNullable(row.body())
+                .filter(_ -> row.kind().equals(Kind.APPLICATION.word()))
+                .map(body -> Kind.APPLICATION.read(body).after());
+    }
+
+    private static List<Row> rows(SubmissionId id, Listed listed, Instant now) {
+        Row sent = row(id, listed.sent(), Optional.of(listed.on()), now);
+        return listed.hasMoved()
+                ? List.of(sent, row(id, listed.application(), Optional.empty(), now.plusMillis(1)))
+                : List.of(sent);
+    }
+
+    private static Row row(SubmissionId id, Application after, Optional<LocalDate> on, Instant at) {
+        String body = Kind.APPLICATION.write(new Entered(after, Optional.empty(), at, on));
+        return new Row(Kind.APPLICATION.word(), id(id, at), body, at.toEpochMilli());
     }
 
     /// Corrects the day on which a change happened.

@@ -53,6 +53,14 @@ public final class Entries<T> {
                                 .toList());
     }
 
+    /// The same, of the ids that begin with a prefix. Parses no other rows.
+    ///
+    /// @param prefix without `%` and `_`
+    List<Entry<T>> current(String prefix) {
+        List<Row<T>> rows = rows("and id like :ids " + IN_ORDER, Map.of("ids", prefix + "%"));
+        return newest(rows).values().stream().filter(entry -> !entry.removed()).toList();
+    }
+
     /// Keeps what is computed from these rows alone, until somebody adds one.
     ///
     /// @param name of the result, among others for this kind
