@@ -36,13 +36,12 @@ final class ApplicationCalendar {
 
     /// People read an event on its day, when "tomorrow" has become "today".
     private static String whyOnItsDay(Board board, FollowUp next) {
-        return new Board(board.all(), next.on())
-                .followUps(next.application()).stream()
-                        .filter(each ->
-                                each.title().equals(next.title())
-                                        && each.appointment().equals(next.appointment()))
-                        .map(FollowUp::why)
-                        .findFirst()
-                        .orElse("");
+        return board.on(next.on()).followUps(next.application()).stream()
+                .filter(each ->
+                        each.title().equals(next.title())
+                                && each.appointment().equals(next.appointment()))
+                .map(FollowUp::why)
+                .findFirst()
+                .orElse("");
     }
 }

@@ -1,7 +1,9 @@
 package onsite.app.career;
 
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.career.BoardView.Card;
@@ -31,6 +33,7 @@ final class BoardPage {
     private final Board board;
     private final LocalDate today;
     private final List<FollowUp> followUps;
+    private final Map<String, FollowUp> firstFollowUps = new HashMap<>();
     private final Optional<HiringProcess> usual;
     private final List<String> companies;
 
@@ -38,6 +41,7 @@ final class BoardPage {
         this.board = board;
         this.today = board.today();
         this.followUps = board.followUps();
+        followUps.forEach(each -> firstFollowUps.putIfAbsent(each.application().id(), each));
         this.usual = house.interview().process();
         this.companies =
                 house.interview().companies().values().stream()
@@ -211,9 +215,7 @@ final class BoardPage {
     }
 
     private Optional<FollowUp> followUp(Tracked application) {
-        return followUps.stream()
-                .filter(each -> each.application().equals(application))
-                .findFirst();
+        return Optional.ofNullable(firstFollowUps.get(application.id()));
     }
 
     private String when(FollowUp each) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -29,8 +30,10 @@ public final class Board {
     private final Optional<Tracked> signed;
 
     /// Searching all applications for each role would be quadratic.
-    private final Map<String, List<Tracked>> companies =
-            new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, List<Tracked>> companies;
+
+    /// Open applications at the onsite stage, by the day of their [#news], for the same reason.
+    private final NavigableMap<LocalDate, List<Tracked>> onsites;
 
     private @Nullable List<FollowUp> followUps;
 
@@ -41,8 +44,29 @@ public final class Board {
                 all.stream()
                         .filter(each -> each.now().isOpen() && each.now().stage() == Stage.SIGNED)
                         .findFirst();
-        all.forEach(each ->
-                companies.computeIfAbsent(each.company(), _ -> new ArrayList<>()).add(each));
+        this.companies = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        this.onsites = new TreeMap<>();
+        for (Tracked each : all) {
+            companies.computeIfAbsent(each.company(), _ -> new ArrayList<>()).add(each);
+            if (each.now().isOpen() && each.now().stage() == Stage.ONSITE) {
+                news(each)
+                        .map(next -> onsites.computeIfAbsent(next.date(), _ -> new ArrayList<>()))
+                        .ifPresent(sameDay -> sameDay.add(each));
+            }
+        }
+    }
+
+    private Board(Board other, LocalDate today) {
+        this.all = other.all;
+        this.today = today;
+        this.signed = other.signed;
+        this.companies = other.companies;
+        this.onsites = other.onsites;
+    }
+
+    /// The same applications on another day, in constant time.
+    public Board on(LocalDate day) {
+        return new Board(this, day);
     }
 
     public List<Tracked> all() {
@@ -130,16 +154,11 @@ public final class Board {
     ///
     /// @param deadline for the answer
     public Optional<Tracked> laterNews(Tracked offer, LocalDate deadline) {
-        return open().filter(each -> !each.equals(offer) && each.now().stage() == Stage.ONSITE)
-                .filter(each ->
-                        news(each)
-                                .map(Appointment::date)
-                                .filter(date ->
-                                        !date.isBefore(deadline)
-                                                && !date.isBefore(today)
-                                                && date.isBefore(deadline.plusDays(PATIENCE_DAYS)))
-                                .isPresent())
-                .min(Comparator.comparing(each -> news(each).orElseThrow().date()));
+        return onsites.subMap(deadline, deadline.plusDays(PATIENCE_DAYS)).entrySet().stream()
+                .filter(day -> !day.getKey().isBefore(today))
+                .flatMap(day -> day.getValue().stream())
+                .filter(each -> !each.equals(offer))
+                .findFirst();
     }
 
     /// The last interview or the decision that the candidate entered.

@@ -184,4 +184,23 @@ class BoardTest {
         assertThat(now.movedTo(Stage.ONSITE, Applications.TODAY).dates())
                 .containsExactly(now.dates().getLast());
     }
+
+    @Test
+    void theEarliestNewsWithinThreeWeeksOfADeadlineCountsOnAnyDay() {
+        Applications offer = to("Acme", 30).at(Stage.OFFER, 1).next(Kind.ANSWER, 3, 1);
+        Board board =
+                board(
+                        offer,
+                        to("Too late", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 24, 1),
+                        to("Second", 30).at(Stage.ONSITE, 1).next(Kind.DECISION, 23, 1),
+                        to("First", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 3, 1),
+                        to("In time", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 2, 1));
+        LocalDate deadline = TODAY.plusDays(3);
+        Tracked acme = offer.tracked();
+
+        assertThat(board.laterNews(acme, deadline).map(Tracked::company)).contains("First");
+        assertThat(board.on(TODAY.plusDays(4)).laterNews(acme, deadline).map(Tracked::company))
+                .contains("Second");
+        assertThat(board.on(TODAY.plusDays(24)).laterNews(acme, deadline)).isEmpty();
+    }
 }
