@@ -59,12 +59,9 @@ public final class SubmissionRatings {
     public void rate() {
         PracticeLog.Unrated found = journal.practice().unrated(ratedUpTo);
         ratedUpTo = found.rated();
-        if (!found.exercises().isEmpty()) {
-            journal.together(() ->
-                    journal.practice().unrated(found.rated()).exercises().stream()
-                            .map(Stage::whole)
-                            .distinct()
-                            .forEach(exercise -> journal.done().add(unrated(exercise))));
+        // A transaction for each, because an import may bring years of submissions.
+        for (ExerciseId id : found.exercises().stream().map(Stage::whole).distinct().toList()) {
+            journal.together(() -> journal.done().add(unrated(id)));
         }
     }
 

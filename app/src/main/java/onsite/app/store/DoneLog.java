@@ -27,9 +27,14 @@ public final class DoneLog {
 
     /// Adds what isn't there yet. A submission keeps the rating that the person chose for it.
     public void add(List<Done> all) {
+        // Callers pass years of history, and others shouldn't wait while we compare it.
+        List<Done> rest = all.stream().dropWhile(this::has).toList();
+        if (rest.isEmpty()) {
+            return;
+        }
         store.write(handle -> {
-            for (Done each : all) {
-                if (judged(each.cause()).filter(each::equals).isEmpty()) {
+            for (Done each : rest) {
+                if (!has(each)) {
                     done.put(each.cause(), each, each.at());
                     correct(each.cause(), each.at());
                 }
@@ -40,6 +45,10 @@ public final class DoneLog {
 
     public void add(Done one) {
         add(List.of(one));
+    }
+
+    private boolean has(Done one) {
+        return judged(one.cause()).filter(one::equals).isPresent();
     }
 
     /// Gives a submission the rating that the person chooses for it.
