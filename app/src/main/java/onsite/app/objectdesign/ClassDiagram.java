@@ -24,6 +24,11 @@ public record ClassDiagram(
     private static final double SMALL_LETTER = 6.5;
     private static final double PADDING = 28;
 
+    /// The time for a layout grows much faster than the picture, so larger designs are cut.
+    static final int TYPES_MAX = 100;
+
+    private static final int RELATIONS_MAX = 200;
+
     /// @param tone the class that its look depends on: `given`, `new`, `changed`, or empty
     /// @param note such as `uses Garage`; may be empty
     public record Type(
@@ -74,7 +79,10 @@ public record ClassDiagram(
                             sources.putIfAbsent(name, source);
                             notes.putIfAbsent(name, note(before, file, text, source, moved));
                         }));
-        List<Relation> relations = relations(sources);
+        while (sources.size() > TYPES_MAX) {
+            sources.remove(sources.lastKey());
+        }
+        List<Relation> relations = relations(sources).stream().limit(RELATIONS_MAX).toList();
         LayeredDrawing drawing =
                 LayeredDrawing.of(
                         sources.keySet().stream()

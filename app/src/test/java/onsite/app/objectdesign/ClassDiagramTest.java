@@ -122,4 +122,16 @@ class ClassDiagramTest {
                 .extracting(ClassDiagram.Type::note)
                 .containsExactlyInAnyOrder("changed", "new");
     }
+
+    @Test
+    void aHugeDesignIsCutBeforeItsLayout() {
+        var code = new StringBuilder();
+        for (int i = 0; i < 2 * ClassDiagram.TYPES_MAX; i++) {
+            code.append("class Part%d {}\n".formatted(i));
+        }
+
+        var diagram = ClassDiagram.of(Map.of(), Map.of("Parts.java", code.toString()), Map.of());
+
+        assertThat(diagram.types()).hasSize(ClassDiagram.TYPES_MAX);
+    }
 }
