@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import onsite.app.store.SubmissionLog.Written;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
@@ -103,8 +104,9 @@ public final class Jobs {
 
     /// Stores a verdict whose explanation follows, unless the submission has one.
     public void announce(SubmissionId id, Judgement verdict, Instant at) {
+        Written written = Written.of(verdict, at, false);
         store.together(() -> {
-            store.submissions().announced(id, verdict, at);
+            store.submissions().add(id, written);
             store.signals().send(JUDGED, id.text());
         });
     }
@@ -113,8 +115,9 @@ public final class Jobs {
     ///
     /// @param judgement empty if there is nothing to add to what is stored
     public void finish(SubmissionId id, Optional<Judgement> judgement, Instant at) {
+        Optional<Written> written = judgement.map(each -> Written.of(each, at, true));
         store.write(handle -> {
-            judgement.ifPresent(each -> store.submissions().judged(id, each, at));
+            written.ifPresent(each -> store.submissions().add(id, each));
             store.submissions().endExplanation(id);
             remove(handle, id);
             store.signals().send(JUDGED, id.text());

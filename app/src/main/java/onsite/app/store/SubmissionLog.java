@@ -62,25 +62,35 @@ public final class SubmissionLog {
                         .execute());
     }
 
+    /// A judgement as its row holds it. Create it before the transaction, because that takes time.
+    record Written(Verdict verdict, String json, Instant at, boolean explained) {
+        static Written of(Judgement judgement, Instant at, boolean explained) {
+            return new Written(judgement.verdict(), JudgementJson.text(judgement), at, explained);
+        }
+    }
+
     /// Adds the verdict on a submission. [#judged] adds its explanation later.
     public void announced(SubmissionId id, Judgement verdict, Instant at) {
-        add(id, new Judged(verdict, at, false));
+        add(id, Written.of(verdict, at, false));
     }
 
     /// Adds the judgement of a submission, or completes the one that was announced. Ignores a
     /// second judgement of the same submission, unless the first is damaged.
     public void judged(SubmissionId id, Judgement judgement, Instant at) {
-        add(id, new Judged(judgement, at, true));
+        add(id, Written.of(judgement, at, true));
     }
 
-    private void add(SubmissionId id, Judged judgement) {
+    /// Parses the stored judgement only if it's in the way, to see whether it's damaged.
+    void add(SubmissionId id, Written judgement) {
         store.write(handle -> {
-            if (find(handle, id).flatMap(StoredSubmission::judged).isEmpty()) {
+            if (insert(handle, id, judgement) == 0
+                    && find(handle, id).flatMap(StoredSubmission::judged).isEmpty()) {
                 handle.createUpdate("delete from judgements where submission = :id")
                         .bind("id", id)
                         .execute();
+                insert(handle, id, judgement);
             }
-            return insert(handle, id, judgement);
+            return true;
         });
     }
 
@@ -130,8 +140,8 @@ public final class SubmissionLog {
                         .execute());
     }
 
-    /// @return how many rows were new
-    static int insert(Handle handle, SubmissionId id, Judged judged) {
+    /// @return 0 if the submission has a judgement that this one doesn't complete
+    private static int insert(Handle handle, SubmissionId id, Written judged) {
         return handle.createUpdate(
                         "insert into judgements (submission, verdict, judgement, at, explained)"
                                 + " values (:submission, :verdict, :judgement, :at, :explained)"
@@ -140,8 +150,8 @@ public final class SubmissionLog {
                                 + " where judgements.explained = 0 and excluded.explained = 1"
                                 + " and judgements.verdict = excluded.verdict")
                 .bind("submission", id)
-                .bind("verdict", judged.judgement().verdict().code())
-                .bind("judgement", JudgementJson.write(judged.judgement()).toString())
+                .bind("verdict", judged.verdict().code())
+                .bind("judgement", judged.json())
                 .bind("at", judged.at())
                 .bind("explained", judged.explained() ? 1 : 0)
                 .execute();

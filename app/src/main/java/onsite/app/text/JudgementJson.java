@@ -7,10 +7,14 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Judged;
@@ -43,6 +47,11 @@ public record JudgementJson(
         List<CompilerMessage> diagnostics,
         String printed) {
     private static final int PRINTED_MAX = 16 * 1024;
+
+    /// The cases of the judgements that are still in use, as JSON. They are most of a judgement,
+    /// which is stored and sent once with its verdict, and again with its explanation.
+    private static final Map<List<CaseResult>, String> CASES =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     record Tests(int passed, int total) {}
 
@@ -77,12 +86,36 @@ public record JudgementJson(
         String message();
     }
 
-    /// The judgement of a submission, with the submission's id first.
+    /// The judgement of a submission, with the submission's id first. Only for printing, because
+    /// `cases` is raw text.
     public static ObjectNode of(String id, Judged judgement) {
-        return JsonNodeFactory.instance.objectNode().put("id", id).setAll(write(judgement));
+        return JsonNodeFactory.instance.objectNode().put("id", id).setAll(printable(judgement));
+    }
+
+    /// The text of [#write(Judged)].
+    public static String text(Judged judgement) {
+        return printable(judgement).toString();
+    }
+
+    private static ObjectNode printable(Judged judgement) {
+        return tree(judgement, List.of())
+                .putRawValue("cases", new RawValue(casesText(judgement.cases())));
+    }
+
+    static String casesText(List<CaseResult> cases) {
+        String text = CASES.get(cases);
+        if (text == null) { // outside the map's lock, which all verdicts share
+            text = RecordJson.write(cases);
+            CASES.put(cases, text);
+        }
+        return text;
     }
 
     public static ObjectNode write(Judged judgement) {
+        return tree(judgement, judgement.cases());
+    }
+
+    private static ObjectNode tree(Judged judgement, List<CaseResult> cases) {
         Timings timings = judgement.timings();
         String printed =
                 judgement.cases().stream().map(CaseResult::printed).collect(Collectors.joining());
@@ -100,7 +133,7 @@ public record JudgementJson(
                                 Millis.of(timings.total())),
                         judgement.memoryBytesMax(),
                         judgement.sandbox(),
-                        judgement.cases(),
+                        cases,
                         judgement.diagnostics(),
                         printed.length() <= PRINTED_MAX
                                 ? printed

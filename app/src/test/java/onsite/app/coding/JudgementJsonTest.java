@@ -35,6 +35,16 @@ class JudgementJsonTest {
         assertThat(JudgementJson.read(JSON.readTree(text))).isEqualTo(judgement);
     }
 
+    @ParameterizedTest
+    @MethodSource("judgements")
+    void theLogAndTheApiPrintTheSameTextAsTheCommandLine(Judgement judgement) {
+        String text = JudgementJson.write(judgement).toString();
+
+        assertThat(JudgementJson.text(judgement)).isEqualTo(text);
+        assertThat(JudgementJson.of("a", judgement))
+                .hasToString("{\"id\":\"a\"," + text.substring(1));
+    }
+
     @Test
     void anAcceptedOneHasTheContractsFieldsInItsOrder() {
         assertThat(JudgementJson.write(Judgements.accepted()))
