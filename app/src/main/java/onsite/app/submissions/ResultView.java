@@ -5,6 +5,7 @@ import java.util.Optional;
 import onsite.app.practice.MessageView;
 import onsite.app.practice.NextStep;
 import onsite.app.web.Marked;
+import onsite.exercise.Judgement.CaseResult;
 
 /// The result of one run: the verdict, then its evidence, the most useful piece first.
 ///
@@ -16,6 +17,7 @@ import onsite.app.web.Marked;
 /// @param gist a sentence beside the verdict; may be empty
 /// @param slow whether the time complexity is the main finding, so its chart starts open
 /// @param facts such as tests passed, time and memory
+/// @param timed the tests for [#times]; empty for a run on samples or custom input
 /// @param next what to do now that the problem is solved
 /// @param address of the problem; empty in a mock round, where the interviewer gives the hints
 /// @param hinted whether the exercise has hints at that address
@@ -37,7 +39,7 @@ public record ResultView(
         Optional<StatementView> statement,
         Optional<GrowthChart> growth,
         Optional<GrowthChart> memory,
-        Optional<TimeStrip> times,
+        List<CaseResult> timed,
         String printed,
         Optional<NextStep> next,
         String address,
@@ -73,10 +75,16 @@ public record ResultView(
         return scope.equals("all") && verdict.filter(VerdictSign::accepted).isPresent();
     }
 
+    /// Drawn on demand, because it has hundreds of bars, and only a submission's own page shows it.
+    public TimeStrip times() {
+        return TimeStrip.of(timed);
+    }
+
     public ResultView {
         facts = List.copyOf(facts);
         messages = List.copyOf(messages);
         evidence = List.copyOf(evidence);
         cases = List.copyOf(cases);
+        timed = List.copyOf(timed);
     }
 }

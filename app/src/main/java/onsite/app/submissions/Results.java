@@ -95,7 +95,7 @@ public final class Results {
                 judged.flatMap(Judgement::complexity)
                         .flatMap(MeasuredComplexity::memory)
                         .map(GrowthChart::of),
-                all && cases.size() > 1 ? Optional.of(TimeStrip.of(cases)) : Optional.empty(),
+                all ? cases : List.of(),
                 all ? printed(cases, failure) : "",
                 stored.judged()
                         .filter(each -> all && each.explained())

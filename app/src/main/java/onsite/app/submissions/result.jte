@@ -39,7 +39,7 @@
     <dl class="facts-list">@for(var fact : result.facts())<dt>${fact.name()}</dt><dd>${fact.value()}</dd>@endfor</dl>
     @if(!result.slow() && result.growth().isPresent())<section><h3>Time by input size</h3>@template.submissions.growth(chart = result.growth().get())</section>@endif
     @if(result.memory().isPresent())<section><h3>Memory by input size</h3>@template.submissions.growth(chart = result.memory().get())</section>@endif
-    @if(everyTest && result.times().isPresent())<section><h3>Time per test</h3>@template.submissions.strip(strip = result.times().get())</section>@endif
+    @if(everyTest && result.timed().size() > 1)<section><h3>Time per test</h3>@template.submissions.strip(strip = result.times())</section>@endif
   </div>
 `)</div>
 @endif
