@@ -35,9 +35,10 @@ public record StallGuard(Grader grader, Clock clock) implements Grader {
                         each ->
                                 each.verdict() != Verdict.TIME_LIMIT_EXCEEDED
                                         || stalls.count() == before;
-                var filter = new TrustedOnly(progress, trusted);
+                // Hold back a verdict that won't count, because an announced one never changes.
+                var filter = new FilteredProgress(progress, trusted);
                 Judgement judgement = grader.grade(submission, scope, filter);
-                if (filter.announced || trusted.test(judgement)) {
+                if (filter.hasAnnounced() || trusted.test(judgement)) {
                     return judgement;
                 }
                 progress.remeasuring();
@@ -45,56 +46,6 @@ public record StallGuard(Grader grader, Clock clock) implements Grader {
             return grader.grade(submission, scope, progress);
         } finally {
             ticking.cancel(false);
-        }
-    }
-
-    /// Holds back a verdict that won't count, because an announced one never changes.
-    private static final class TrustedOnly implements Progress {
-        private final Progress progress;
-        private final Predicate<Judgement> trusted;
-        private boolean announced;
-
-        TrustedOnly(Progress progress, Predicate<Judgement> trusted) {
-            this.progress = progress;
-            this.trusted = trusted;
-        }
-
-        @Override
-        public String owner() {
-            return progress.owner();
-        }
-
-        @Override
-        public void queued(int ahead) {
-            progress.queued(ahead);
-        }
-
-        @Override
-        public void compiling() {
-            progress.compiling();
-        }
-
-        @Override
-        public void running(int testsTotal) {
-            progress.running(testsTotal);
-        }
-
-        @Override
-        public void tested(int done, int testsTotal) {
-            progress.tested(done, testsTotal);
-        }
-
-        @Override
-        public void remeasuring() {
-            progress.remeasuring();
-        }
-
-        @Override
-        public void explaining(Judgement verdict) {
-            if (trusted.test(verdict)) {
-                announced = true;
-                progress.explaining(verdict);
-            }
         }
     }
 }

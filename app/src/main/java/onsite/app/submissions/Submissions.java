@@ -149,7 +149,20 @@ public final class Submissions implements AutoCloseable {
     /// @throws Refusal as [#submit] does
     public Subscription judge(
             SubmissionId id, Submission submission, Consumer<SubmissionEvent> listener) {
-        Grader grader = grader(submission.exercise());
+        return judge(id, submission, grader(submission.exercise()), listener);
+    }
+
+    /// Judges without storing, too, but stops at the verdict.
+    public Subscription judgeWithoutExplaining(
+            SubmissionId id, Submission submission, Consumer<SubmissionEvent> listener) {
+        return judge(id, submission, new VerdictOnly(grader(submission.exercise())), listener);
+    }
+
+    private Subscription judge(
+            SubmissionId id,
+            Submission submission,
+            Grader grader,
+            Consumer<SubmissionEvent> listener) {
         unstored.admit();
         var judging =
                 new JudgingEvents(

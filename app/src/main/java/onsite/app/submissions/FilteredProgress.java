@@ -1,0 +1,60 @@
+package onsite.app.submissions;
+
+import java.util.function.Predicate;
+import onsite.exercise.Judgement;
+import onsite.exercise.Progress;
+
+/// Forwards every step, but only the verdicts that pass a filter.
+final class FilteredProgress implements Progress {
+    private final Progress progress;
+    private final Predicate<Judgement> filter;
+    private boolean announced;
+
+    FilteredProgress(Progress progress, Predicate<Judgement> filter) {
+        this.progress = progress;
+        this.filter = filter;
+    }
+
+    /// Whether a verdict has passed.
+    boolean hasAnnounced() {
+        return announced;
+    }
+
+    @Override
+    public String owner() {
+        return progress.owner();
+    }
+
+    @Override
+    public void queued(int ahead) {
+        progress.queued(ahead);
+    }
+
+    @Override
+    public void compiling() {
+        progress.compiling();
+    }
+
+    @Override
+    public void running(int testsTotal) {
+        progress.running(testsTotal);
+    }
+
+    @Override
+    public void tested(int done, int testsTotal) {
+        progress.tested(done, testsTotal);
+    }
+
+    @Override
+    public void remeasuring() {
+        progress.remeasuring();
+    }
+
+    @Override
+    public void explaining(Judgement verdict) {
+        if (filter.test(verdict)) {
+            announced = true;
+            progress.explaining(verdict);
+        }
+    }
+}
