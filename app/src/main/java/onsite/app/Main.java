@@ -6,12 +6,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import onsite.app.command.ServerClient;
 import onsite.app.command.Surroundings;
 import onsite.app.terminal.Terminal;
 
-/// Starts the program.
+/// Starts the program, unless the running server can do what `onsite judge` asks for.
 ///
 /// The launcher says by system properties what Java can't find out: `onsite.content`, the folder of
 /// the content; `onsite.snapshot`, where what it was read as may be kept; `onsite.templates`, in
@@ -31,16 +33,27 @@ public final class Main {
                         "terminal".equals(System.getProperty("onsite.out")),
                         "terminal".equals(System.getProperty("onsite.err")),
                         environment);
+        String named = System.getProperty("onsite.content", "content");
         Path content =
-                Path.of(
-                        environment.getOrDefault(
-                                "ONSITE_CONTENT", System.getProperty("onsite.content", "content")));
+                Path.of(environment.getOrDefault("ONSITE_CONTENT", named))
+                        .toAbsolutePath()
+                        .normalize();
+        Path userHome = Path.of(System.getProperty("user.home"));
+        if (words.length > 0 && words[0].equals("judge")) {
+            ServerClient.Reply reply =
+                    new ServerClient(terminal, environment, userHome, content).run(List.of(words));
+            if (reply.exit().isPresent()) {
+                // System.exit would first search every jar for a logger.
+                Runtime.getRuntime().halt(reply.exit().getAsInt());
+            }
+            terminal = terminal.skipping(reply.lines());
+        }
         var surroundings =
                 new Surroundings(
                         terminal,
                         environment,
-                        Path.of(System.getProperty("user.home")),
-                        content.toAbsolutePath().normalize(),
+                        userHome,
+                        content,
                         Optional.ofNullable(System.getProperty("onsite.snapshot")).map(Path::of),
                         Clock.systemUTC(),
                         Features.ALL);

@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import onsite.app.coding.CommandRoutes;
 import onsite.app.command.Surroundings;
 import onsite.app.desk.House;
 import onsite.app.desk.PerPerson;
@@ -135,6 +136,7 @@ record Wiring(
                         hosting.assigned(house));
         List<Routes> routes = new ArrayList<>(hosting.routes(house));
         routes.addAll(List.of(new Api(house, registry), pages, new LiveRoutes(mocks)));
+        routes.add(new CommandRoutes(house, surroundings, home));
         routes.add(new SharedPages(mocks, network));
         routes.add(new SpeakingPages(house, recordings));
         routes.add(new DrillPages(house, shops));

@@ -8,18 +8,25 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import onsite.app.command.CommandOutput;
+import onsite.app.command.CommandRequest;
 import onsite.app.command.RunningServer;
 import onsite.app.command.Surroundings;
 import onsite.app.store.Home;
+import onsite.app.terminal.Paint;
 import onsite.app.terminal.Terminal;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,11 +55,10 @@ class JudgeThroughServerTest {
     private static Server server;
     private static ApiClient api;
 
-    private record Ran(int exit, String out) {}
-
     @BeforeAll
     static void start() {
-        server = Server.start(surroundings(home, System.err), 0);
+        var terminal = new Terminal(System.err, System.err, Paint.NONE, false);
+        server = Server.start(surroundings(home, terminal), 0);
         api = new ApiClient(server.address());
     }
 
@@ -66,26 +72,37 @@ class JudgeThroughServerTest {
         return home.resolve("server-" + URI.create(server.address()).getPort() + ".json");
     }
 
-    private static Surroundings surroundings(Path home, PrintStream out) {
-        Surroundings usual = ServerTest.surroundings(home, out);
+    private static Surroundings surroundings(Path home, Terminal terminal) {
+        Surroundings usual = ServerTest.surroundings(home, System.err);
         return new Surroundings(
-                Terminal.of(out, System.err, false, false, Map.of()),
+                terminal,
                 usual.environment(),
                 home,
                 usual.content(),
-                java.util.Optional.of(build.resolve("content.snapshot")),
+                Optional.of(build.resolve("content.snapshot")),
                 usual.clock(),
                 Features.ALL);
     }
 
-    private static Ran judge(Path home, String... words) {
-        var out = new ByteArrayOutputStream();
-        int exit =
-                Program.run(
-                        surroundings(home, new PrintStream(out, true, StandardCharsets.UTF_8)),
-                        port -> 0,
-                        words);
-        return new Ran(exit, out.toString(StandardCharsets.UTF_8));
+    /// A real process, which works in the folder of Two Sum's submissions.
+    ///
+    /// @param options for the JVM
+    private static ProcessBuilder command(Path home, List<String> options, String... words) {
+        ProcessBuilder builder = ServerProcess.command(home, List.of(), options, words);
+        builder.environment().remove("ONSITE_GO"); // it's part of the build check
+        return builder.directory(SUBMISSIONS.toFile());
+    }
+
+    private static Ran judge(Path home, String... words) throws Exception {
+        return ran(command(home, List.of(), words));
+    }
+
+    private static Ran ran(ProcessBuilder command) throws Exception {
+        Path err = Files.createTempFile(build, "err", ".txt");
+        Process process = command.redirectError(err.toFile()).start();
+        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        int exit = process.waitFor();
+        return new Ran(exit, out, Files.readString(err));
     }
 
     private static String file(String name) {
@@ -136,6 +153,128 @@ class JudgeThroughServerTest {
             assertThat(served.exit()).isEqualTo(own.exit());
             assertThat(unmeasured(served)).isEqualTo(unmeasured(own));
         }
+    }
+
+    @Test
+    void theClientLoadsNoLibrary() throws Exception {
+        Path loaded = build.resolve("loaded.txt");
+        long before = waited();
+
+        Ran ran =
+                ran(
+                        command(
+                                home,
+                                List.of("-Xlog:class+load:file=" + loaded),
+                                "judge",
+                                "accepted/solution.py"));
+
+        assertThat(ran.exit()).isZero();
+        assertThat(waited()).isEqualTo(before + 1);
+        assertThat(Files.readAllLines(loaded))
+                .anyMatch(line -> line.contains(" onsite.app.command.ServerClient "))
+                .filteredOn(line -> line.contains("source: file:"))
+                .allMatch(line -> line.contains("] onsite."));
+    }
+
+    @Test
+    void noExplainStopsAtTheVerdictWithAndWithoutAServer() throws Exception {
+        String wrong = "wrong_answer/answers_amounts.py";
+        assertThat(judge(home, "judge", wrong).err()).contains("looking for an explanation");
+        long before = waited();
+
+        for (Path folder : List.of(home, alone)) {
+            Ran text = judge(folder, "judge", "--no-explain", wrong);
+            Ran json = judge(folder, "judge", "--no-explain", "--json", "accepted/Solution.java");
+
+            assertThat(text.exit()).isEqualTo(1);
+            assertThat(text.out()).startsWith("✗ Wrong Answer").doesNotContain("Smallest");
+            assertThat(text.err()).contains("running").doesNotContain("explanation", "ERROR");
+            assertThat(json.exit()).isZero();
+            assertThat(JSON.readTree(json.out()).get("verdict").textValue()).isEqualTo("AC");
+        }
+        assertThat(waited()).isEqualTo(before + 2);
+    }
+
+    @Test
+    void aPersonGetsColorsAndAProgressLine() throws Exception {
+        List<String> person = List.of("-Donsite.out=terminal", "-Donsite.err=terminal");
+        ProcessBuilder command = command(home, person, "judge", "accepted/solution.py");
+        command.environment().remove("NO_COLOR");
+        command.environment().put("TERM", "xterm");
+        long before = waited();
+
+        Ran ran = ran(command);
+
+        assertThat(ran.out()).startsWith(Paint.ANSI.good("✓ Accepted"));
+        assertThat(ran.err()).contains("\r\u001b[Kcompiling");
+        assertThat(waited()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void mistakesGetTheSameSentencesAsWithoutAServer() throws Exception {
+        for (String line :
+                List.of(
+                        "judge missing.py",
+                        "judge --lang cobol accepted/solution.py",
+                        "judge --fast accepted/solution.py")) {
+            Ran served = judge(home, line.split(" "));
+
+            assertThat(served.exit()).as(line).isEqualTo(2);
+            assertThat(served).isEqualTo(judge(alone, line.split(" ")));
+        }
+    }
+
+    @Test
+    void theClientReadsItsOwnStandardInput() throws Exception {
+        ProcessBuilder command =
+                command(home, List.of(), "judge", "--problem=two-sum", "--lang=java", "/dev/stdin");
+
+        Ran ran = ran(command.redirectInput(Path.of(file("accepted/Solution.java")).toFile()));
+
+        assertThat(ran.out()).startsWith("✓ Accepted");
+    }
+
+    @Test
+    void theServerDeclinesAnotherVersionOfTheProblem(@TempDir Path folder) throws Exception {
+        Path problem = folder.resolve("two-sum");
+        RecordedVersion.copy(TestContent.FEW.resolve("problems/two-sum"), problem);
+        Path yaml = problem.resolve("problem.yaml");
+        Files.writeString(yaml, Files.readString(yaml) + "\n# changed\n");
+        String solution = problem.resolve("submissions/accepted/solution.py").toString();
+        // Its tests would replace those of the usual version, which other tests share.
+        List<String> options = List.of("-Donsite.generated=" + folder.resolve("generated"));
+        long before = waited();
+
+        assertThat(ran(command(home, options, "judge", "--no-explain", solution)).exit()).isZero();
+        assertThat(waited()).isEqualTo(before);
+    }
+
+    @Test
+    void theServerJudgesOneSaveForWatch() throws Exception {
+        var out = new ByteArrayOutputStream();
+        var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+        var client = surroundings(home, new Terminal(stream, System.err, Paint.NONE, false));
+
+        var reply = client.server().run(List.of("watch", file("accepted/solution.py")));
+
+        assertThat(reply.exit()).hasValue(0);
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .startsWith("✓ Accepted")
+                .hasLineCount(reply.lines());
+    }
+
+    @Test
+    void aCommandNeedsTheKeyFromTheDataFolder() throws Exception {
+        List<String> words = List.of("judge", "accepted/solution.py");
+        for (String key : List.of("", "wrong")) {
+            var command =
+                    new CommandRequest(key, SUBMISSIONS, TestContent.FEW, Paint.NONE, false, words);
+            var body = BodyPublishers.ofByteArray(command.bytes());
+
+            assertThat(api.send(api.to(CommandRequest.PATH).POST(body)).statusCode())
+                    .isEqualTo(403);
+        }
+        assertThat(api.post(CommandRequest.PATH, "{}").statusCode()).isEqualTo(403);
     }
 
     @Test
@@ -202,31 +341,32 @@ class JudgeThroughServerTest {
     }
 
     @Test
-    void aServerThatStopsMidwayCostsNoVerdict() throws Exception {
-        Home folder = Home.open(Map.of("ONSITE_HOME", alone.toString()), alone);
+    void aServerThatStopsMidwayCostsNoVerdictAndNoLineIsPrintedTwice(@TempDir Path folder)
+            throws Exception {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            RunningServer.announce(
-                    folder, socket.getLocalPort(), Map.of("ONSITE_HOME", alone.toString()));
-            Thread stopping =
-                    Thread.ofVirtual()
-                            .start(() -> {
-                                try (var connection = socket.accept()) {
-                                    connection.getInputStream().read();
-                                    connection
-                                            .getOutputStream()
-                                            .write(
-                                                    "HTTP/1.1 200 OK\r\n\r\nevent: compiling\ndata: {}\n\n"
-                                                            .getBytes(StandardCharsets.US_ASCII));
-                                } catch (IOException e) {
-                                    throw new java.io.UncheckedIOException(e);
-                                }
-                            });
+            RunningServer.announce(new Home(folder), socket.getLocalPort(), Map.of());
+            Thread stopping = Thread.ofVirtual().start(() -> sendOnlyAHeadline(socket));
 
-            Ran ran = judge(alone, "judge", file("accepted/solution.py"));
+            Ran ran = judge(folder, "judge", file("accepted/solution.py"));
 
             stopping.join();
             assertThat(ran.exit()).isZero();
-            assertThat(ran.out()).startsWith("✓ Accepted");
+            assertThat(ran.out())
+                    .startsWith("✓ Accepted by the server\n")
+                    .containsOnlyOnce("✓ Accepted")
+                    .contains("Two Sum");
+        }
+    }
+
+    private static void sendOnlyAHeadline(ServerSocket socket) {
+        try (Socket connection = socket.accept()) {
+            var response = connection.getOutputStream();
+            response.write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            new CommandOutput(response).out().println("✓ Accepted by the server");
+            connection.shutdownOutput();
+            var _ = connection.getInputStream().readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -93,7 +93,7 @@ class PermissionsTest {
                     new Row("Read `/metrics`", "GET /metrics"),
                     new Row(
                             "Change the server's setup, start a system, or open the local network",
-                            "\\w+ (/setup/.*|/systems/\\{slug}/.*|/api/v1/judgements|/together/\\{id}/network)"
+                            "\\w+ (/setup/.*|/systems/\\{slug}/.*|/api/v1/(judgements|commands)|/together/\\{id}/network)"
                                     + "|POST /systems/.*"));
 
     private record Answer(int status, String body) {

@@ -7,16 +7,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import onsite.app.command.SourceFile;
 import onsite.app.command.Surroundings;
-import onsite.app.desk.InTerminal;
 import onsite.app.submissions.Languages;
 import onsite.app.terminal.BadInput;
 import onsite.app.terminal.Exit;
 import onsite.exercise.Growth;
-import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
@@ -64,6 +63,11 @@ public final class JudgeCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
+    @Option(
+            names = "--no-explain",
+            description = "stop at the verdict: don't shrink inputs or measure growth")
+    private boolean verdictOnly;
+
     /// What `--complexity` takes.
     static final class Notations implements Iterable<String> {
         @Override
@@ -97,7 +101,8 @@ public final class JudgeCommand implements Callable<Integer> {
     /// Reads the usual command lines without picocli, whose classes are too old for the JVM's
     /// ahead-of-time cache and would take a third of the time to a verdict.
     ///
-    /// @return empty unless the words are `judge` with files, `--problem`, `--lang` and `--json`
+    /// @return empty unless the words are `judge` with files, `--problem`, `--lang`, `--json` and
+    ///   `--no-explain`
     public static Optional<JudgeCommand> ofPlain(Surroundings surroundings, String... words) {
         var left = new ArrayDeque<>(List.of(words));
         if (!"judge".equals(left.poll())) {
@@ -111,6 +116,8 @@ public final class JudgeCommand implements Callable<Integer> {
                 command.files.add(Path.of(word));
             } else if (word.equals("--json") && !command.json) {
                 command.json = true;
+            } else if (word.equals("--no-explain") && !command.verdictOnly) {
+                command.verdictOnly = true;
             } else if (word.equals("--lang") && hasValue && command.language.isEmpty()) {
                 command.language = left.remove();
             } else if (word.equals("--problem") && hasValue && command.where == null) {
@@ -127,21 +134,45 @@ public final class JudgeCommand implements Callable<Integer> {
         return PLAIN.matcher(word).matches();
     }
 
+    /// Judges in this process. `Main` has already asked the server.
     @Override
     public Integer call() throws InterruptedException {
-        var submitted = new SubmittedFiles(files, language);
+        Optional<JudgeTask> task = task();
+        if (task.isEmpty()) {
+            var judge = new PackageJudge(surroundings, kattis().orElseThrow());
+            return Exit.of(judge.print(new SubmittedFiles(files, language), json));
+        }
+        Language spoken = task.get().submission().language();
+        try (var judge = new OwnJudge(surroundings, surroundings.workshopForOneIn(spoken))) {
+            return judge.run(task.get(), surroundings.terminal());
+        }
+    }
+
+    /// For the server, which has another working directory.
+    Optional<JudgeTask> task(UnaryOperator<Path> locate) {
+        files = files.stream().map(locate).toList();
+        if (where != null && where.directory != null) {
+            where.directory = locate.apply(where.directory);
+        }
+        return task();
+    }
+
+    /// Empty for a Kattis package.
+    private Optional<JudgeTask> task() {
         Optional<OtherExercise> other = other();
         if (other.isPresent()) {
-            return judged(Optional.empty(), other.get().text(), submitted.to(other.get().id()));
+            Submission submission = new SubmittedFiles(files, language).to(other.get().id());
+            return Optional.of(
+                    new JudgeTask(
+                            Optional.empty(), other.get().text(), submission, json, !verdictOnly));
         }
         Optional<Growth> stated = stated();
-        Optional<Path> kattis = kattis();
-        if (kattis.isPresent()) {
+        if (kattis().isPresent()) {
             if (stated.isPresent()) {
                 throw new BadInput(
                         "--complexity is for problems with tests of growing size, not for Kattis packages.");
             }
-            return Exit.of(new PackageJudge(surroundings, kattis.get()).print(submitted, json));
+            return Optional.empty();
         }
         if (files.size() > 1) {
             throw new BadInput("Name one file. A solution to this problem is a single file.");
@@ -150,10 +181,10 @@ public final class JudgeCommand implements Callable<Integer> {
         SourceFile source = SourceFile.read(file);
         Language spoken = source.language(language);
         Problem problem = problem(file);
-        return judged(
-                Optional.of(problem),
-                Optional.empty(),
-                source.submission(problem.id(), spoken).withStatedTime(stated));
+        Submission submission = source.submission(problem.id(), spoken).withStatedTime(stated);
+        return Optional.of(
+                new JudgeTask(
+                        Optional.of(problem), Optional.empty(), submission, json, !verdictOnly));
     }
 
     private Optional<OtherExercise> other() {
@@ -162,19 +193,6 @@ public final class JudgeCommand implements Callable<Integer> {
         }
         String name = where == null || where.problem == null ? "" : where.problem;
         return OtherExercise.find(surroundings, name, files.getFirst(), stage);
-    }
-
-    private int judged(Optional<Problem> problem, Optional<InTerminal> text, Submission submission)
-            throws InterruptedException {
-        try (var judge =
-                new TerminalJudge(
-                        surroundings, surroundings.workshopForOneIn(submission.language()))) {
-            Judgement judgement =
-                    json
-                            ? judge.printJson(problem, submission)
-                            : judge.print(problem, text, submission);
-            return Exit.of(judgement.verdict());
-        }
     }
 
     private Optional<Growth> stated() {

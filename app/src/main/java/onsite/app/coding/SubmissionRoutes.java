@@ -56,9 +56,8 @@ public final class SubmissionRoutes implements Routes {
         handIn(visit, context, submission, new Scope.All());
     }
 
-    /// Judges for the command line: streams the events and stores nothing. `version` is the
-    /// problem's, because its files may have changed since this server read them. For other
-    /// exercises, it's the content folder, and the command line looks for changes.
+    /// Streams the events and stores nothing. `version` is the problem's, because its files may
+    /// have changed since this server read them. For other exercises, it's the content folder.
     private void judge(Context context) throws InterruptedException {
         Visit visit = house.visit(context);
         ObjectNode body = Body.json(context);

@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import onsite.app.command.ServerClient;
 import onsite.app.command.SourceFile;
 import onsite.app.command.Surroundings;
 import onsite.app.desk.InTerminal;
@@ -56,7 +59,11 @@ public final class WatchCommand implements Callable<Integer> {
 
     /// @param read throws a `BadInput` if the files can't be judged as they are
     private record Watched(
-            Supplier<Submission> read, Optional<Problem> problem, Optional<InTerminal> text) {}
+            Supplier<Submission> read, Optional<Problem> problem, Optional<InTerminal> text) {
+        JudgeTask task(Submission submission) {
+            return new JudgeTask(problem, text, submission, false, true);
+        }
+    }
 
     /// What was saved: a submission, or why it isn't one.
     private record Saved(Optional<Submission> submission, String trouble) {}
@@ -69,7 +76,7 @@ public final class WatchCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Watched watched = watched();
         Path folder = Files.isDirectory(file) ? file : file.toAbsolutePath().resolveSibling("");
-        try (var judge = new TerminalJudge(surroundings, surroundings.workshop());
+        try (var judge = new OwnJudge(surroundings, surroundings.workshop());
                 WatchService changes = FileSystems.getDefault().newWatchService()) {
             folder.register(
                     changes,
@@ -95,6 +102,28 @@ public final class WatchCommand implements Callable<Integer> {
             Thread.currentThread().interrupt();
             return Exit.DONE;
         }
+    }
+
+    /// One save, for the server, which has another working directory.
+    JudgeTask task(UnaryOperator<Path> locate) {
+        file = locate.apply(file);
+        Watched watched = watched();
+        return watched.task(watched.read().get());
+    }
+
+    /// This command line, as the server gets it at each save.
+    private List<String> words() {
+        var words = new ArrayList<>(List.of("watch", file.toAbsolutePath().toString()));
+        if (!slug.isEmpty()) {
+            words.add("--problem=" + slug);
+        }
+        if (stage != null) {
+            words.add("--stage=" + stage);
+        }
+        if (!language.isEmpty()) {
+            words.add("--lang=" + language);
+        }
+        return words;
     }
 
     private Watched watched() {
@@ -141,11 +170,15 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     /// A file that can't be judged at the moment, empty perhaps, is said to be so and watched on.
-    private void show(TerminalJudge judge, Watched watched, Saved saved)
-            throws InterruptedException {
+    private void show(OwnJudge judge, Watched watched, Saved saved) throws InterruptedException {
         var out = surroundings.terminal().out();
         if (saved.submission().isPresent()) {
-            judge.print(watched.problem, watched.text, saved.submission().get());
+            ServerClient.Reply reply = surroundings.server().run(words());
+            if (reply.exit().isEmpty()) {
+                judge.run(
+                        watched.task(saved.submission().get()),
+                        surroundings.terminal().skipping(reply.lines()));
+            }
         } else {
             out.println(saved.trouble());
         }

@@ -4,6 +4,8 @@
 /// In: source code. Out: the verdict with its explanation, as a page, as text ([JudgementText]) or
 /// as JSON. Scripts rely on the JSON of [onsite.app.text.JudgementJson]. `onsite.judge` decides the
 /// verdict and writes the sentence below it; `onsite.app.submissions` shows both on a page.
+///
+/// A command line becomes a [JudgeTask], which the server ([CommandRoutes]) or [OwnJudge] runs.
 @NullMarked
 package onsite.app.coding;
 

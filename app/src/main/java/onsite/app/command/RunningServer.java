@@ -1,6 +1,5 @@
 package onsite.app.command;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,12 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import onsite.app.store.Home;
@@ -25,9 +29,16 @@ import onsite.catalog.snapshot.Snapshot;
 /// @param started when the process started, in milliseconds; the system may reuse its pid later
 /// @param build identifies the program's files and settings, so that the command line never uses a
 ///   server from another build
-public record RunningServer(int port, long pid, long started, String build) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String FILE = "server-\\d+\\.json";
+/// @param key proves that a client can read the data folder. Unlike the token, no browser has it
+public record RunningServer(int port, long pid, long started, String build, String key) {
+    private static final Pattern FILE = Pattern.compile("server-\\d+\\.json");
+
+    /// [ServerClient] can't afford a JSON library, and the launcher reads `pid`, too. Older builds
+    /// wrote no key.
+    private static final Pattern JSON =
+            Pattern.compile(
+                    "\\{\"port\":(\\d{1,5}),\"pid\":(\\d{1,18}),\"started\":(\\d{1,18}),"
+                            + "\"build\":\"(\\w*)\"(?:,\"key\":\"([\\w-]*)\")?}");
 
     /// Process start times can shift when the system clock is corrected.
     private static final Duration DRIFT_MAX = Duration.ofSeconds(10);
@@ -36,16 +47,22 @@ public record RunningServer(int port, long pid, long started, String build) {
     public static RunningServer announce(Home home, int port, Map<String, String> environment)
             throws IOException {
         ProcessHandle self = ProcessHandle.current();
-        var server = new RunningServer(port, self.pid(), started(self), build(environment));
+        String key = UUID.randomUUID().toString();
+        var server = new RunningServer(port, self.pid(), started(self), build(environment), key);
         // Only its owner can read a temporary file.
         Path unfinished = Files.createTempFile(home.directory(), "server", ".tmp");
-        JSON.writeValue(unfinished.toFile(), server);
+        Files.writeString(unfinished, server.json());
         Files.move(
                 unfinished,
                 server.file(home),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
         return server;
+    }
+
+    private String json() {
+        return "{\"port\":%s,\"pid\":%s,\"started\":%s,\"build\":\"%s\",\"key\":\"%s\"}"
+                .formatted(port, pid, started, build, key);
     }
 
     public void withdraw(Home home) throws IOException {
@@ -62,9 +79,20 @@ public record RunningServer(int port, long pid, long started, String build) {
         return find(home, _ -> true);
     }
 
+    /// The server of this process, if the key is its own.
+    public static Optional<RunningServer> own(Home home, String key) {
+        long self = ProcessHandle.current().pid();
+        return find(home, server -> server.pid == self && !key.isEmpty() && server.has(key));
+    }
+
+    private boolean has(String given) {
+        return MessageDigest.isEqual(
+                key.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+    }
+
     private static Optional<RunningServer> find(Home home, Predicate<RunningServer> wanted) {
         try (Stream<Path> files = Files.list(home.directory())) {
-            return files.filter(file -> file.getFileName().toString().matches(FILE))
+            return files.filter(file -> FILE.matcher(file.getFileName().toString()).matches())
                     .flatMap(RunningServer::read)
                     .filter(RunningServer::isAlive)
                     .filter(wanted)
@@ -81,7 +109,17 @@ public record RunningServer(int port, long pid, long started, String build) {
 
     private static Stream<RunningServer> read(Path file) {
         try {
-            return Stream.of(JSON.readValue(file.toFile(), RunningServer.class));
+            Matcher json = JSON.matcher(Files.readString(file));
+            if (!json.matches()) {
+                return Stream.empty();
+            }
+            return Stream.of(
+                    new RunningServer(
+                            Integer.parseInt(json.group(1)),
+                            Long.parseLong(json.group(2)),
+                            Long.parseLong(json.group(3)),
+                            json.group(4),
+                            Objects.requireNonNullElse(json.group(5), "")));
         } catch (IOException e) {
             return Stream.empty(); // not a server's file, or it was just deleted
         }

@@ -57,6 +57,10 @@ public record Surroundings(
         return Home.open(environment, userHome);
     }
 
+    public ServerClient server() {
+        return new ServerClient(terminal, environment, userHome, content);
+    }
+
     /// In the data folder, unless `ONSITE_MODELS` names another one.
     public Models models() {
         String named = environment.getOrDefault("ONSITE_MODELS", "");

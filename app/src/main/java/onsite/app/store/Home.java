@@ -11,27 +11,31 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Set;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The folder that holds everything a candidate keeps: `ONSITE_HOME`, or `.onsite` in their home.
 /// Other users of the machine can't open it.
 ///
-/// @param directory exists, and files can be written in it
+/// @param directory after [#open], it exists, and files can be written in it
 public record Home(Path directory) {
-    private static final Logger log = LoggerFactory.getLogger(Home.class);
     private static final Set<PosixFilePermission> FOLDER =
             PosixFilePermissions.fromString("rwx------");
     private static final Set<PosixFilePermission> FILE =
             PosixFilePermissions.fromString("rw-------");
 
+    /// Only names the folder, which may not exist. Loads no library, so this class has no static
+    /// logger.
+    public static Home at(Map<String, String> environment, Path userHome) {
+        String named = environment.getOrDefault("ONSITE_HOME", "");
+        return new Home(
+                named.isBlank() ? userHome.resolve(".onsite") : Path.of(named).toAbsolutePath());
+    }
+
     /// Creates the folder where it is missing.
     ///
     /// @throws StoreException when it can't be read or written
     public static Home open(Map<String, String> environment, Path userHome) {
-        String named = environment.getOrDefault("ONSITE_HOME", "");
-        Path directory =
-                named.isBlank() ? userHome.resolve(".onsite") : Path.of(named).toAbsolutePath();
+        Path directory = at(environment, userHome).directory();
         try {
             Files.createDirectories(directory);
             // isWritable answers for the mode bits only; a read-only disk shows when one writes.
@@ -77,7 +81,8 @@ public record Home(Path directory) {
             // Another Onsite process has deleted it.
         } catch (IOException e) {
             // Some file systems have no permissions, and some folders belong to other users.
-            log.warn("other users may be able to read {}: {}", path, e.getMessage());
+            LoggerFactory.getLogger(Home.class)
+                    .warn("other users may be able to read {}: {}", path, e.getMessage());
         }
     }
 

@@ -1,6 +1,8 @@
 package onsite.app.terminal;
 
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /// Where a command writes.
@@ -28,5 +30,32 @@ public record Terminal(PrintStream out, PrintStream err, Paint paint, boolean li
                 err,
                 outIsTerminal && !plain ? Paint.ANSI : Paint.NONE,
                 errIsTerminal && !environment.getOrDefault("TERM", "").equals("dumb"));
+    }
+
+    /// Leaves out the first lines of `out`, because they've been printed already.
+    public Terminal skipping(int lines) {
+        if (lines == 0) {
+            return this;
+        }
+        var rest =
+                new OutputStream() {
+                    private int left = lines;
+
+                    @Override
+                    public void write(int b) {
+                        if (left == 0) {
+                            out.write(b);
+                        } else if (b == '\n') {
+                            left--;
+                        }
+                    }
+
+                    @Override
+                    public void flush() {
+                        out.flush();
+                    }
+                };
+        return new Terminal(
+                new PrintStream(rest, true, StandardCharsets.UTF_8), err, paint, lively);
     }
 }

@@ -23,6 +23,7 @@ class PlainJudgeCommandTest {
                     "go",
                     "true",
                     "--json",
+                    "--no-explain",
                     "--lang",
                     "--problem",
                     "--problem=x",

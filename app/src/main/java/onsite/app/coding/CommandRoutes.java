@@ -1,0 +1,204 @@
+package onsite.app.coding;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import onsite.app.command.CommandOutput;
+import onsite.app.command.CommandRequest;
+import onsite.app.command.RunningServer;
+import onsite.app.command.Surroundings;
+import onsite.app.desk.House;
+import onsite.app.store.Home;
+import onsite.app.store.SubmissionId;
+import onsite.app.submissions.Languages;
+import onsite.app.submissions.SubmissionEvent;
+import onsite.app.submissions.Submissions;
+import onsite.app.terminal.BadInput;
+import onsite.app.terminal.Terminal;
+import onsite.app.web.Access;
+import onsite.app.web.Body;
+import onsite.app.web.Refusal;
+import onsite.app.web.Routes;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.Progress;
+import onsite.exercise.Verdict;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+
+/// Runs commands for a [onsite.app.command.ServerClient]: reads its files, judges them without
+/// storing anything, and words the output.
+///
+/// It never reports an error. It declines, and the client runs the command itself.
+public final class CommandRoutes implements Routes {
+    private static final Logger log = LoggerFactory.getLogger(CommandRoutes.class);
+    private static final int HEARTBEAT_SECONDS = 15;
+
+    private final House house;
+    private final Surroundings surroundings;
+    private final Home home;
+
+    public CommandRoutes(House house, Surroundings surroundings, Home home) {
+        this.house = house;
+        this.surroundings = surroundings;
+        this.home = home;
+    }
+
+    @Override
+    public void addTo(RoutesConfig routes) {
+        routes.post(CommandRequest.PATH, this::serve, Access.OWN_COMPUTER);
+    }
+
+    private void serve(Context context) throws IOException, InterruptedException {
+        CommandRequest request = request(context);
+        // A command can name any file, so the token isn't enough.
+        RunningServer self =
+                RunningServer.own(home, request.key()).orElseThrow(CommandRoutes::refusal);
+        context.contentType("application/octet-stream");
+        var output = new CommandOutput(context.res().getOutputStream());
+        try {
+            output.exit(run(request, self, output));
+        } catch (BadInput | Refusal | CommandLine.ParameterException | InvalidPathException e) {
+            log.debug("the command line has to run {} itself", request.words(), e);
+        }
+    }
+
+    private static CommandRequest request(Context context) {
+        try {
+            return CommandRequest.read(Body.bytes(context, Body.BYTES_MAX));
+        } catch (IOException _) {
+            throw refusal();
+        }
+    }
+
+    private static Refusal refusal() {
+        return new Refusal(
+                403,
+                "Not the command line",
+                "Only Onsite's own command line can use this route. Use /api/v1/judgements.");
+    }
+
+    /// @return the exit code
+    private int run(CommandRequest request, RunningServer self, CommandOutput output)
+            throws InterruptedException {
+        var client =
+                new Surroundings(
+                        new Terminal(output.out(), output.err(), request.paint(), request.lively()),
+                        surroundings.environment(),
+                        surroundings.userHome(),
+                        request.content(),
+                        surroundings.snapshot(),
+                        surroundings.clock(),
+                        surroundings.features());
+        JudgeTask task = task(client, request);
+        if (!hasSameExercise(task, client.content(), self)) {
+            throw new BadInput("The server has read another version of this exercise.");
+        }
+        Language language = task.submission().language();
+        Languages.require(house.toolchains().apply(language), language, BadInput::new);
+        return task.run((_, _, progress) -> judge(task, progress, output), client.terminal());
+    }
+
+    private static JudgeTask task(Surroundings client, CommandRequest request) {
+        List<String> words = request.words();
+        UnaryOperator<Path> locate = path -> locate(request.directory(), path);
+        return switch (words.getFirst()) {
+            case "judge" ->
+                    JudgeCommand.ofPlain(client, words.toArray(String[]::new))
+                            .orElseGet(() -> parsed(new JudgeCommand(client), words))
+                            .task(locate)
+                            .orElseThrow(() -> new BadInput("No server knows Kattis packages."));
+            case "watch" -> parsed(new WatchCommand(client), words).task(locate);
+            default -> throw new BadInput("The server doesn't run this command.");
+        };
+    }
+
+    private static <T> T parsed(T command, List<String> words) {
+        if (words.stream().anyMatch(word -> word.startsWith("@"))) {
+            throw new BadInput("The server doesn't read files of arguments.");
+        }
+        new CommandLine(command).parseArgs(words.stream().skip(1).toArray(String[]::new));
+        return command;
+    }
+
+    /// Declines pipes, and paths such as `/dev/stdin` that mean something else in this process.
+    private static Path locate(Path directory, Path given) {
+        Path path = directory.resolve(given);
+        Path plain = path.normalize();
+        boolean perProcess =
+                plain.startsWith("/proc")
+                        || (plain.startsWith("/dev") && !plain.startsWith("/dev/shm"));
+        if (perProcess || !(Files.isRegularFile(path) || Files.isDirectory(path))) {
+            throw new BadInput("The server can't read " + given + ".");
+        }
+        return path;
+    }
+
+    /// The task has the problem as its files are now. Other exercises have no version.
+    private boolean hasSameExercise(JudgeTask task, Path content, RunningServer self) {
+        if (task.problem().isEmpty()) {
+            return content.equals(house.content().root()) && self.hasRead(content);
+        }
+        Optional<Problem> known = house.catalog().problem(task.submission().exercise());
+        return known.map(Problem::version).equals(task.problem().map(Problem::version));
+    }
+
+    /// The judging thread only fills a queue, so a client that reads slowly holds up nobody.
+    private Judgement judge(JudgeTask task, Progress progress, CommandOutput output)
+            throws InterruptedException {
+        Submissions submissions = house.submissions();
+        SubmissionId id = submissions.nextId();
+        BlockingQueue<SubmissionEvent> events = new LinkedBlockingQueue<>();
+        try (var _ =
+                task.explain()
+                        ? submissions.judge(id, task.submission(), events::add)
+                        : submissions.judgeWithoutExplaining(id, task.submission(), events::add)) {
+            Optional<Judgement> judgement = Optional.empty();
+            while (judgement.isEmpty()) {
+                SubmissionEvent event = events.poll(HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+                if (event == null) {
+                    output.heartbeat();
+                } else {
+                    judgement = tell(progress, event);
+                }
+            }
+            return judgement.get();
+        }
+    }
+
+    /// @return the complete judgement, after the last event
+    private static Optional<Judgement> tell(Progress progress, SubmissionEvent event) {
+        switch (event) {
+            case SubmissionEvent.Queued(int ahead) -> progress.queued(ahead);
+            case SubmissionEvent.Compiling() -> progress.compiling();
+            case SubmissionEvent.Running(int done, int total) -> {
+                if (done == 0) {
+                    progress.running(total);
+                } else {
+                    progress.tested(done, total);
+                }
+            }
+            case SubmissionEvent.Remeasuring() -> progress.remeasuring();
+            case SubmissionEvent.Explaining(var verdict) -> progress.explaining(verdict);
+            case SubmissionEvent.Judged(var judgement) -> {
+                if (judgement.verdict() == Verdict.JUDGE_ERROR) {
+                    throw new BadInput("The server's judge failed.");
+                }
+                return Optional.of(judgement);
+            }
+            case SubmissionEvent.Postponed() -> throw new BadInput("The server is shutting down.");
+        }
+        return Optional.empty();
+    }
+}

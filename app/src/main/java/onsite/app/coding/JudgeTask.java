@@ -1,0 +1,76 @@
+package onsite.app.coding;
+
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import onsite.app.desk.InTerminal;
+import onsite.app.terminal.Exit;
+import onsite.app.terminal.Paint;
+import onsite.app.terminal.ProgressLine;
+import onsite.app.terminal.Terminal;
+import onsite.app.text.JudgementJson;
+import onsite.exercise.Grader;
+import onsite.exercise.Judgement;
+import onsite.exercise.Problem;
+import onsite.exercise.Scope;
+import onsite.exercise.Submission;
+
+/// What `judge` or `watch` wants judged, and how to print it. The server and [OwnJudge] both print
+/// with this, so their output is the same.
+///
+/// @param problem that the submission is for; empty for another kind of exercise
+/// @param text if that kind has words of its own
+/// @param json whether to print one JSON object
+/// @param explain false to stop at the verdict
+record JudgeTask(
+        Optional<Problem> problem,
+        Optional<InTerminal> text,
+        Submission submission,
+        boolean json,
+        boolean explain) {
+
+    /// @return the exit code
+    int run(Grader grader, Terminal terminal) throws InterruptedException {
+        Judgement judgement = json ? printJson(grader, terminal) : print(grader, terminal);
+        return Exit.of(judgement.verdict());
+    }
+
+    /// Prints the verdict as soon as it is known, and the evidence once it is complete.
+    private Judgement print(Grader grader, Terminal terminal) throws InterruptedException {
+        var printed = new AtomicInteger();
+        Judgement judgement;
+        try (var progress =
+                new ProgressLine(
+                        terminal,
+                        verdict -> {
+                            if (printed.getAndSet(1) == 0) {
+                                terminal.out().println(headline(verdict, terminal.paint()));
+                                terminal.out().flush();
+                            }
+                        })) {
+            judgement = grader.grade(submission, new Scope.All(), progress);
+        }
+        var lines = new ArrayList<String>();
+        if (text.map(InTerminal::followsUsualLines).orElse(true)) {
+            lines.addAll(JudgementText.lines(judgement, problem, submission, terminal.paint()));
+        }
+        text.ifPresent(words -> lines.addAll(words.lines(judgement, terminal.paint())));
+        lines.stream().skip(printed.get()).forEach(terminal.out()::println);
+        return judgement;
+    }
+
+    private String headline(Judgement verdict, Paint paint) {
+        return text.filter(words -> !words.followsUsualLines())
+                .map(words -> words.lines(verdict, paint).getFirst())
+                .orElseGet(() -> JudgementText.headline(verdict, paint));
+    }
+
+    private Judgement printJson(Grader grader, Terminal terminal) throws InterruptedException {
+        Judgement judgement;
+        try (var progress = new ProgressLine(terminal)) {
+            judgement = grader.grade(submission, new Scope.All(), progress);
+        }
+        terminal.out().println(JudgementJson.write(judgement));
+        return judgement;
+    }
+}

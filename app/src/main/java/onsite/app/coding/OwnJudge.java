@@ -1,0 +1,53 @@
+package onsite.app.coding;
+
+import onsite.app.command.Surroundings;
+import onsite.app.submissions.Languages;
+import onsite.app.submissions.SharedWorkshop;
+import onsite.app.submissions.StallGuard;
+import onsite.app.submissions.VerdictOnly;
+import onsite.app.terminal.BadInput;
+import onsite.app.terminal.Terminal;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Grader;
+import onsite.exercise.Language;
+import onsite.judge.ProblemGrader;
+
+/// Judges every kind of exercise in the command line's own process, when no server does.
+final class OwnJudge implements AutoCloseable {
+    private final Surroundings surroundings;
+    private final SharedWorkshop own;
+
+    /// @param own opens when it's first needed
+    OwnJudge(Surroundings surroundings, SharedWorkshop own) {
+        this.surroundings = surroundings;
+        this.own = own;
+    }
+
+    /// @return the exit code
+    /// @throws BadInput if nobody judges this exercise, or the language is not installed
+    int run(JudgeTask task, Terminal terminal) throws InterruptedException {
+        Grader grader =
+                task.problem()
+                        .<Grader>map(each -> new ProblemGrader(each, own::judge))
+                        .orElseGet(() -> grader(task.submission().exercise()));
+        Language language = task.submission().language();
+        Languages.require(own.workshop().toolchain(language), language, BadInput::new);
+        Grader wanted = task.explain() ? grader : new VerdictOnly(grader);
+        return task.run(new StallGuard(wanted, surroundings.clock()), terminal);
+    }
+
+    private Grader grader(ExerciseId exercise) {
+        return surroundings
+                .grader(exercise, surroundings.everything(), own)
+                .orElseThrow(() ->
+                        new BadInput(
+                                "There's no exercise "
+                                        + exercise
+                                        + " that you can submit code for."));
+    }
+
+    @Override
+    public void close() {
+        own.close();
+    }
+}
