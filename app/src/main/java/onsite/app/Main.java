@@ -18,9 +18,9 @@ import onsite.app.terminal.Terminal;
 /// The launcher says by system properties what Java can't find out: `onsite.content`, the folder of
 /// the content; `onsite.snapshot`, where what it was read as may be kept; `onsite.templates`, in
 /// development, the folder of the templates' source; `onsite.out` and `onsite.err`, `terminal`
-/// where a person reads that stream; `onsite.in`, `terminal` where a person can answer a question.
-/// Tests share compiled toolchains in `onsite.toolchains`, and generated tests in
-/// `onsite.generated`.
+/// where a person reads that stream; `onsite.in`, `terminal` where a person can answer a question;
+/// `onsite.launcher`, its own path. Tests share compiled toolchains in `onsite.toolchains`, and
+/// generated tests in `onsite.generated`.
 public final class Main {
     private Main() {}
 

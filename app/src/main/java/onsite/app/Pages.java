@@ -71,7 +71,7 @@ public final class Pages implements Routes, ErrorPage {
         parts =
                 List.of(
                         new WelcomePages(house, plans, assigned),
-                        new TodayPages(house, plans, lists, assigned),
+                        new TodayPages(house, plans, lists, assigned, shared::whenOpen),
                         new PlanPages(house, plans, lists),
                         new ListPages(house, systems::runningSlug),
                         new SearchPages(house),

@@ -15,6 +15,7 @@ import onsite.app.cards.ReviewCommand;
 import onsite.app.career.ApplicationsCommand;
 import onsite.app.codereview.ListReviewsCommand;
 import onsite.app.coding.JudgeCommand;
+import onsite.app.coding.PrepareCommand;
 import onsite.app.coding.ProblemsCommand;
 import onsite.app.coding.StartCommand;
 import onsite.app.coding.WatchCommand;
@@ -165,6 +166,7 @@ public final class Program implements Callable<Integer> {
                 .addSubcommand(new ProblemsCommand(surroundings))
                 .addSubcommand(new StartCommand(surroundings))
                 .addSubcommand(new WatchCommand(surroundings))
+                .addSubcommand(new PrepareCommand(surroundings))
                 .addSubcommand(new AssistantCommand(surroundings))
                 .addSubcommand(content)
                 .addSubcommand(cards)

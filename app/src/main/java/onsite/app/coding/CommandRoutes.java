@@ -23,6 +23,7 @@ import onsite.app.submissions.Languages;
 import onsite.app.submissions.SubmissionEvent;
 import onsite.app.submissions.Submissions;
 import onsite.app.terminal.BadInput;
+import onsite.app.terminal.Exit;
 import onsite.app.terminal.Terminal;
 import onsite.app.web.Access;
 import onsite.app.web.Body;
@@ -101,6 +102,10 @@ public final class CommandRoutes implements Routes {
                         surroundings.snapshot(),
                         surroundings.clock(),
                         surroundings.features());
+        if (request.words().getFirst().equals("prepare")) {
+            parsed(new PrepareCommand(client), request.words()).begin(house.submissions());
+            return Exit.DONE;
+        }
         JudgeTask task = task(client, request);
         if (!hasSameExercise(task, client.content(), self)) {
             throw new BadInput("The server has read another version of this exercise.");

@@ -10,6 +10,7 @@ import onsite.app.terminal.Terminal;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
 import onsite.exercise.Language;
+import onsite.exercise.Problem;
 import onsite.judge.ProblemGrader;
 
 /// Judges every kind of exercise in the command line's own process, when no server does.
@@ -34,6 +35,13 @@ final class OwnJudge implements AutoCloseable {
         Languages.require(own.workshop().toolchain(language), language, BadInput::new);
         Grader wanted = task.explain() ? grader : new VerdictOnly(grader);
         return task.run(new StallGuard(wanted, surroundings.clock()), terminal);
+    }
+
+    /// Generates tests in the background. Never asks whether code may run without a sandbox.
+    void prepare(Problem problem, Language language) {
+        if (own.mayRun()) {
+            new ProblemGrader(problem, own::judge).prepare(language);
+        }
     }
 
     private Grader grader(ExerciseId exercise) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import onsite.app.command.ProblemPreparation;
 import onsite.app.command.Surroundings;
 import onsite.app.desk.InTerminal;
 import onsite.app.practice.Exercises;
@@ -81,7 +82,9 @@ public final class StartCommand implements Callable<Integer> {
             throw withoutHandout();
         } else {
             Language spoken = spoken(Optional.empty());
-            start(new ProblemFinder(surroundings).bySlug(slug), spoken);
+            Problem problem = new ProblemFinder(surroundings).bySlug(slug);
+            start(problem, spoken);
+            new ProblemPreparation(List.of(problem.slug()), spoken).begin(surroundings);
         }
         return Exit.DONE;
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import onsite.app.command.ProblemPreparation;
 import onsite.app.command.ServerClient;
 import onsite.app.command.SourceFile;
 import onsite.app.command.Surroundings;
@@ -86,6 +87,7 @@ public final class WatchCommand implements Callable<Integer> {
             Saved last = saved(watched);
             show(judge, watched, last);
             surroundings.terminal().err().println("Watching " + file + ". Press Ctrl+C to stop.");
+            watched.problem().ifPresent(problem -> prepare(judge, problem));
             while (true) {
                 awaitQuiet(changes);
                 if (!Files.exists(file)) {
@@ -101,6 +103,14 @@ public final class WatchCommand implements Callable<Integer> {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Exit.DONE;
+        }
+    }
+
+    /// The file may have been empty, and a verdict doesn't prepare everything for the next one.
+    private void prepare(OwnJudge judge, Problem problem) {
+        Language spoken = SourceFile.language(file, language);
+        if (!new ProblemPreparation(List.of(problem.slug()), spoken).beginOnServer(surroundings)) {
+            judge.prepare(problem, spoken);
         }
     }
 

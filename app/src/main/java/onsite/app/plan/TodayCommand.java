@@ -1,7 +1,9 @@
 package onsite.app.plan;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import onsite.app.command.ProblemPreparation;
 import onsite.app.command.Surroundings;
 import onsite.app.store.Kind;
 import onsite.app.store.Store;
@@ -11,6 +13,9 @@ import onsite.app.terminal.Exit;
 import onsite.coach.plan.Plan;
 import onsite.coach.plan.PlanDay;
 import onsite.coach.plan.PlanOutcome;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,19 +50,31 @@ public final class TodayCommand implements Callable<Integer> {
                                                     + " page, or try ./onsite plan --weeks 12 --hours 3."));
             switch (planning.plan(target)) {
                 case PlanOutcome.Refused(String sentence) -> throw new BadInput(sentence);
-                case Plan plan -> show(plan, planning);
+                case Plan plan -> show(plan, planning, target);
             }
         }
         return Exit.DONE;
     }
 
-    private void show(Plan plan, Planning planning) {
+    private void show(Plan plan, Planning planning, StoredTarget target) {
         Optional<PlanDay> today =
                 plan.days().stream().filter(day -> day.date().equals(planning.today())).findFirst();
         if (json) {
             surroundings.terminal().out().println(PlanJson.today(plan, planning.today(), today));
         } else {
             PlanText.today(plan, today, surroundings.terminal());
+            today.ifPresent(day -> prepare(day, target));
         }
+    }
+
+    private void prepare(PlanDay day, StoredTarget target) {
+        List<Slug> problems =
+                day.sessions().stream()
+                        .flatMap(session -> session.items().stream())
+                        .filter(id -> id.is(ExerciseId.PROBLEM))
+                        .map(ExerciseId::slug)
+                        .toList();
+        Language language = target.languages().stream().findFirst().orElse(Language.JAVA);
+        new ProblemPreparation(problems, language).begin(surroundings);
     }
 }

@@ -8,6 +8,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -31,6 +34,7 @@ import onsite.career.application.Dates;
 import onsite.coach.loop.Discipline;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
 
 /// The page that people open every day: what to do next, today's list, and the days left.
 public final class TodayPages implements Routes {
@@ -41,14 +45,22 @@ public final class TodayPages implements Routes {
     private final PerPerson<Planning> plans;
     private final PerPerson<TodaysList> lists;
     private final Function<Context, Html> assigned;
+    private final Executor whenJudgeIsOpen;
+
+    /// Generated tests stay on disk, so each problem is prepared only once.
+    private final PerPerson<Set<ExerciseId>> prepared =
+            new PerPerson<>(_ -> ConcurrentHashMap.newKeySet());
 
     /// @param assigned by the teachers of a group
+    /// @param whenJudgeIsOpen delays a task, because opening the judge would slow the first page
     public TodayPages(
             House house,
             PerPerson<Planning> plans,
             PerPerson<TodaysList> lists,
-            Function<Context, Html> assigned) {
+            Function<Context, Html> assigned,
+            Executor whenJudgeIsOpen) {
         this.assigned = assigned;
+        this.whenJudgeIsOpen = whenJudgeIsOpen;
         this.house = house;
         this.plans = plans;
         this.lists = lists;
@@ -108,6 +120,24 @@ public final class TodayPages implements Routes {
                         target.flatMap(plans.of(visit)::progress),
                         assigned.apply(context));
         house.show(context, "plan/today", "Today", Chrome.Section.TODAY, view);
+        prepare(visit, practice);
+    }
+
+    /// Generates the tests of the problems that are left, before the candidate gets to them.
+    private void prepare(Visit visit, List<Line> lines) {
+        Set<ExerciseId> known = prepared.of(visit);
+        List<ExerciseId> problems =
+                lines.stream()
+                        .filter(line -> !line.done())
+                        .flatMap(line -> line.step().ids().stream())
+                        .filter(id -> id.is(ExerciseId.PROBLEM) && !known.contains(id))
+                        .toList();
+        if (known.addAll(problems)) {
+            Language language = visit.usualLanguage().orElse(Language.JAVA);
+            for (ExerciseId problem : problems.reversed()) { // the judge starts with the newest
+                whenJudgeIsOpen.execute(() -> house.submissions().prepare(problem, language));
+            }
+        }
     }
 
     private List<TodayView.Link> unfinished(Visit visit, Remembered remembered, List<Line> lines) {

@@ -87,6 +87,11 @@ public final class SharedWorkshop implements AutoCloseable {
                         });
     }
 
+    /// Runs a quick task once the workshop is open, but doesn't open it.
+    public void whenOpen(Runnable task) {
+        var _ = opening.thenRun(task);
+    }
+
     private void complete() {
         try {
             Workshop workshop = opener.get();

@@ -1,0 +1,58 @@
+package onsite.app.command;
+
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import onsite.exercise.Language;
+import onsite.exercise.Slug;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Has another process generate the tests of problems, so that neither this command nor the first
+/// verdict waits for them. Both ways run the hidden command `prepare`.
+public record ProblemPreparation(List<Slug> problems, Language language) {
+    private static final Logger log = LoggerFactory.getLogger(ProblemPreparation.class);
+
+    public ProblemPreparation {
+        problems = List.copyOf(problems);
+    }
+
+    /// Uses the server, or else starts a process that outlives this one and ends when it's done.
+    /// Returns immediately.
+    public void begin(Surroundings surroundings) {
+        if (!problems.isEmpty() && !beginOnServer(surroundings)) {
+            beginInOwnProcess();
+        }
+    }
+
+    /// @return false if there's no server
+    public boolean beginOnServer(Surroundings surroundings) {
+        return surroundings.server().run(words()).exit().isPresent();
+    }
+
+    private void beginInOwnProcess() {
+        String launcher = System.getProperty("onsite.launcher");
+        if (launcher == null) {
+            return;
+        }
+        var command = new ArrayList<>(List.of("nice", "sh", launcher));
+        command.addAll(words());
+        try {
+            // With our streams, it would keep a pipe open that somebody reads to its end.
+            new ProcessBuilder(command)
+                    .redirectInput(new File("/dev/null"))
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException e) {
+            log.debug("the first verdict has to generate its own tests", e);
+        }
+    }
+
+    private List<String> words() {
+        var words = new ArrayList<>(List.of("prepare", "--lang", language.id()));
+        problems.forEach(problem -> words.add(problem.text()));
+        return words;
+    }
+}
