@@ -23,13 +23,19 @@ record Footprint(int processes, long residentBytes, long serverBytes, int server
                 all.size(), bytes, residentBytes(server.pid()), descriptors(server.pid()));
     }
 
+    /// Falls back on the resident set size if this account may not read the process's mappings.
     private static long residentBytes(long pid) {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/smaps_rollup"))) {
-            return lines.filter(line -> line.startsWith("Pss:"))
+        long proportional = bytes(pid, "smaps_rollup", "Pss:");
+        return proportional > 0 ? proportional : bytes(pid, "status", "VmRSS:");
+    }
+
+    private static long bytes(long pid, String file, String field) {
+        try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid, file))) {
+            return lines.filter(line -> line.startsWith(field))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
                     .sum();
         } catch (IOException | java.io.UncheckedIOException e) {
-            return 0; // it has ended meanwhile
+            return 0; // it's closed to us, or has ended meanwhile
         }
     }
 
