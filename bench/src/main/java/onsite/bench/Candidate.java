@@ -1,13 +1,12 @@
 package onsite.bench;
 
-import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,37 +18,30 @@ import onsite.exercise.Language;
 final class Candidate implements AutoCloseable {
     private static final double WAIT_MILLIS = 120_000;
 
-    /// Measures the time from the keystroke that submits to the frame that shows the verdict, and
-    /// to the frame that shows its explanation.
+    /// Measures the time from the keystroke that submits to the frame that shows the verdict.
     private static final String WATCH =
             """
-            () => {
+            (millisMax) => {
               const before = document.getElementById("result").dataset.id;
               window.seen = new Promise((resolve) => {
-                const seen = { label: "" };
                 let submitted = 0;
                 addEventListener("keydown", (event) => {
                   if (event.key === "Enter") submitted = event.timeStamp;
                 }, { capture: true });
-                const note = (name) => {
-                  if (name in seen) return;
-                  seen[name] = 0;
-                  requestAnimationFrame(() => setTimeout(() => {
-                    seen[name] = performance.now() - submitted;
-                    if (seen.verdict && seen.explained) resolve(seen);
-                  }));
-                };
-                const look = () => {
+                const observer = new MutationObserver(() => {
                   const result = document.getElementById("result");
                   const verdict = result.querySelector(".verdict-line .verdict:not(.v-wait)");
                   if (!verdict || result.hidden || result.dataset.id === before) return;
-                  seen.label = verdict.textContent.trim();
-                  note("verdict");
-                  if (!result.querySelector("[aria-busy]")) note("explained");
-                };
-                new MutationObserver(look).observe(document.getElementById("panel-result"), {
+                  observer.disconnect();
+                  const label = verdict.textContent.trim();
+                  requestAnimationFrame(() => setTimeout(() => {
+                    resolve({ label, millis: performance.now() - submitted });
+                  }));
+                });
+                observer.observe(document.getElementById("panel-result"), {
                   subtree: true, childList: true, attributes: true,
                 });
+                setTimeout(() => resolve({ label: "no verdict" }), millisMax);
               });
             }
             """;
@@ -59,13 +51,10 @@ final class Candidate implements AutoCloseable {
     private final BrowserContext context;
     private final Page page;
     private final String address;
-
-    /// @param label of the verdict, such as `Accepted`
-    /// @param verdictMillis from submitting until the verdict is on the screen
-    /// @param explainedMillis from submitting until the explanation is on the screen too
-    record Seen(String label, double verdictMillis, double explainedMillis) {}
+    private String opened = "";
 
     Candidate(String address) {
+        Path chromium = chromium();
         this.address = address;
         this.playwright =
                 Playwright.create(
@@ -76,7 +65,7 @@ final class Candidate implements AutoCloseable {
                         .chromium()
                         .launch(
                                 new BrowserType.LaunchOptions()
-                                        .setExecutablePath(chromium())
+                                        .setExecutablePath(chromium)
                                         .setArgs(List.of("--no-sandbox", "--disable-gpu")));
         this.context = browser.newContext();
         context.grantPermissions(List.of("clipboard-read", "clipboard-write"));
@@ -96,31 +85,34 @@ final class Candidate implements AutoCloseable {
                                 "No Chromium is on PATH: install it (apt-get install chromium)."));
     }
 
-    /// Opens a problem's page and waits, as if reading.
-    void open(String problem, int readingMillis) {
-        page.navigate(address + "/problems/" + problem);
-        assertThat(page.locator(".cm-content")).isVisible();
-        page.waitForTimeout(readingMillis);
-    }
-
-    /// Submits to the open problem, and waits for the verdict and its explanation.
-    Seen submit(Language language, String source) {
+    /// Pastes code into a problem's editor, and waits until the page has saved it.
+    void write(String problem, Language language, String source) {
+        if (!problem.equals(opened)) {
+            page.navigate(address + "/problems/" + problem + "?language=" + language.id());
+            page.locator(".cm-content").waitFor();
+            opened = problem;
+        }
         page.getByLabel(language.label(), new Page.GetByLabelOptions().setExact(true)).check();
         page.evaluate("text => navigator.clipboard.writeText(text)", source);
         page.locator(".cm-content").click();
         page.keyboard().press("Control+a");
-        page.keyboard().press("Control+v");
-        page.evaluate(WATCH);
-        page.keyboard().press("Control+Shift+Enter");
-        Map<?, ?> seen = (Map<?, ?>) page.evaluate("() => window.seen");
-        return new Seen(
-                String.valueOf(seen.get("label")),
-                millis(seen, "verdict"),
-                millis(seen, "explained"));
+        page.waitForResponse(
+                response -> response.request().method().equals("PUT") && response.ok(),
+                () -> page.keyboard().press("Control+v"));
+        page.evaluate(WATCH, WAIT_MILLIS);
     }
 
-    private static double millis(Map<?, ?> seen, String name) {
-        return seen.get(name) instanceof Number number ? number.doubleValue() : Double.NaN;
+    /// Submits the code from [#write].
+    ///
+    /// @return milliseconds until the verdict is on the screen
+    /// @throws IOException unless it's accepted
+    double submit() throws IOException {
+        page.keyboard().press("Control+Shift+Enter");
+        Map<?, ?> seen = (Map<?, ?>) page.evaluate("() => window.seen");
+        if ("Accepted".equals(seen.get("label")) && seen.get("millis") instanceof Number millis) {
+            return millis.doubleValue();
+        }
+        throw new IOException("the solution of " + opened + " got " + seen.get("label"));
     }
 
     @Override

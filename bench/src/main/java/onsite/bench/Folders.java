@@ -11,6 +11,14 @@ import java.util.stream.Stream;
 final class Folders {
     private Folders() {}
 
+    /// Creates the folder, or deletes everything in it.
+    static void empty(Path folder) throws IOException {
+        if (Files.exists(folder)) {
+            delete(folder);
+        }
+        Files.createDirectories(folder);
+    }
+
     static void delete(Path folder) throws IOException {
         List<Path> deepestFirst;
         try (Stream<Path> files = Files.walk(folder)) {

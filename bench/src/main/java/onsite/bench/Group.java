@@ -114,9 +114,8 @@ final class Group {
     }
 
     private Judged judged(Work work) throws IOException, InterruptedException {
-        long began = System.nanoTime();
-        String verdict = onsite.verdict(work.exercise(), work.language(), work.files());
-        return new Judged(work, verdict, (System.nanoTime() - began) / 1e6);
+        Onsite.Judged judged = onsite.verdict(work.exercise(), work.language(), work.files());
+        return new Judged(work, judged.verdict(), judged.millis());
     }
 
     private List<List<Work>> people() throws IOException {

@@ -1,32 +1,55 @@
 package onsite.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 
 /// A server started with the launcher, as users start it.
 final class Onsite implements AutoCloseable {
     private static final Pattern ADDRESS = Pattern.compile("http://[\\w.:]+");
+    private static final Duration WAIT_MAX = Duration.ofMinutes(3);
 
     private final ObjectMapper json = new ObjectMapper();
     private final HttpClient http = HttpClient.newHttpClient();
     private final Process process;
     private final String address;
+
+    /// @param millis from sending the submission until its verdict arrived
+    record Judged(JsonNode judgement, double millis) {
+        /// Its code, such as `AC`.
+        String verdict() {
+            return judgement.path("verdict").asText();
+        }
+
+        /// The time to compile, plus the processor time inside the solution on all tests.
+        double floorMillis() {
+            double micros = 0;
+            for (JsonNode test : judgement.path("cases")) {
+                micros += test.path("cpuMicros").asDouble();
+            }
+            return judgement.path("timings").path("compileMillis").asDouble() + micros / 1_000;
+        }
+    }
 
     private Onsite(Process process, String address) {
         this.process = process;
@@ -34,9 +57,23 @@ final class Onsite implements AutoCloseable {
     }
 
     /// @param home the data folder
-    static Onsite start(Path root, Path home) throws IOException {
-        var builder = new ProcessBuilder(root.resolve("onsite").toString(), "--port", "0");
+    static ProcessBuilder launcher(Path root, Path home, String... words) {
+        var builder = new ProcessBuilder(root.resolve("onsite").toString());
+        builder.command().addAll(List.of(words));
+        // These would lead to the user's real data.
+        List.of("ONSITE_DATABASE", "ONSITE_CONTENT", "ONSITE_MODELS")
+                .forEach(builder.environment()::remove);
         builder.environment().put("ONSITE_HOME", home.toString());
+        return builder;
+    }
+
+    static Onsite start(Path root, Path home) throws IOException {
+        return start(launcher(root, home), home);
+    }
+
+    /// @param builder from [#launcher], without words
+    static Onsite start(ProcessBuilder builder, Path home) throws IOException {
+        builder.command().addAll(List.of("--port", "0"));
         builder.redirectError(home.resolve("server.log").toFile());
         Process process = builder.start();
         BufferedReader said = process.inputReader();
@@ -58,16 +95,49 @@ final class Onsite implements AutoCloseable {
 
     /// Starts a command, whose output replaces that of the last one.
     static Process command(Path root, Path home, String... words) throws IOException {
-        var builder = new ProcessBuilder(root.resolve("onsite").toString());
-        builder.command().addAll(List.of(words));
-        builder.environment().put("ONSITE_HOME", home.toString());
-        return builder.redirectErrorStream(true)
+        return launcher(root, home, words)
+                .redirectErrorStream(true)
                 .redirectOutput(home.resolve("command.log").toFile())
                 .start();
     }
 
     static String output(Path home) throws IOException {
         return Files.readString(home.resolve("command.log"));
+    }
+
+    /// Returns a page's HTML.
+    String get(String path) throws IOException, InterruptedException {
+        return require(request(path).header("Accept", "text/html"), 200);
+    }
+
+    void form(String path, Map<String, String> fields) throws IOException, InterruptedException {
+        String body =
+                fields.entrySet().stream()
+                        .map(field -> field.getKey() + "=" + encoded(field.getValue()))
+                        .collect(Collectors.joining("&"));
+        post(path, "application/x-www-form-urlencoded", body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String encoded(String value) {
+        return URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+
+    void post(String path, String type, byte[] body) throws IOException, InterruptedException {
+        var bytes = HttpRequest.BodyPublishers.ofByteArray(body);
+        require(request(path).header("Content-Type", type).POST(bytes), 303);
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(address + path)).timeout(WAIT_MAX);
+    }
+
+    private String require(HttpRequest.Builder request, int statusMax)
+            throws IOException, InterruptedException {
+        var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() > statusMax) {
+            throw new IOException(response.uri().getPath() + " returns " + response.statusCode());
+        }
+        return response.body();
     }
 
     /// Waits for a page.
@@ -148,8 +218,7 @@ final class Onsite implements AutoCloseable {
                         Map.of("problem", exercise, "language", language.id(), "files", files));
         HttpResponse<String> accepted =
                 http.send(
-                        HttpRequest.newBuilder(
-                                        URI.create(address + "/api/v1/submissions?wait=false"))
+                        request("/api/v1/submissions?wait=false")
                                 .header("Content-Type", "application/json")
                                 .POST(HttpRequest.BodyPublishers.ofString(body))
                                 .build(),
@@ -161,22 +230,25 @@ final class Onsite implements AutoCloseable {
     }
 
     /// Submits files and waits until people see the verdict, which may not be explained yet.
-    ///
-    /// @return the verdict's code, such as `AC`
-    String verdict(String exercise, Language language, Map<String, String> files)
+    Judged verdict(String exercise, Language language, Map<String, String> files)
             throws IOException, InterruptedException {
+        Deadline end = Deadline.in(WAIT_MAX);
+        long began = System.nanoTime();
         URI events = hand(exercise, language, files);
         try (Stream<String> lines =
                 http.send(
-                                HttpRequest.newBuilder(events).build(),
+                                HttpRequest.newBuilder(events).timeout(WAIT_MAX).build(),
                                 HttpResponse.BodyHandlers.ofLines())
                         .body()) {
+            // The server sends a line at least every 15 seconds.
             String data =
-                    lines.dropWhile(line -> !line.matches("event: (explaining|verdict)"))
+                    lines.takeWhile(_ -> !end.isOver())
+                            .dropWhile(line -> !line.matches("event: (explaining|verdict)"))
                             .skip(1)
                             .findFirst()
                             .orElseThrow(() -> new IOException("no verdict on " + exercise));
-            return json.readTree(data.substring("data: ".length())).path("verdict").asText();
+            double millis = Samples.millisSince(began);
+            return new Judged(json.readTree(data.substring("data: ".length())), millis);
         }
     }
 
@@ -185,7 +257,17 @@ final class Onsite implements AutoCloseable {
         process.destroyForcibly().waitFor();
     }
 
+    /// Kills the server and every process that it started.
+    void killAll() throws InterruptedException {
+        List<ProcessHandle> started = process.descendants().toList();
+        kill();
+        started.forEach(ProcessHandle::destroyForcibly);
+    }
+
     Footprint footprint() throws IOException {
+        if (!process.isAlive()) {
+            throw new IOException("the server has exited with " + process.exitValue());
+        }
         return Footprint.of(process.toHandle());
     }
 

@@ -3,7 +3,7 @@ package onsite.bench;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Durations of one kind, in milliseconds.
+/// Measurements of one kind, usually durations in milliseconds.
 final class Samples {
     private final List<Double> durations = new ArrayList<>();
 
@@ -13,7 +13,22 @@ final class Samples {
 
     /// @param began a value of [System#nanoTime]
     void addSince(long began) {
-        add((System.nanoTime() - began) / 1e6);
+        add(millisSince(began));
+    }
+
+    /// @param began a value of [System#nanoTime]
+    static double millisSince(long began) {
+        return (System.nanoTime() - began) / 1e6;
+    }
+
+    int size() {
+        return durations.size();
+    }
+
+    /// For an even count, the mean of the two in the middle.
+    double median() {
+        List<Double> sorted = durations.stream().sorted().toList();
+        return (sorted.get((size() - 1) / 2) + sorted.get(size() / 2)) / 2;
     }
 
     /// @param share such as 0.5 for the median (the nearest rank)

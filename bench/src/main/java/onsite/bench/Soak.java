@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
+import onsite.exercise.Language;
 
 /// An hour's worth of submissions at full rate, with the machine's state in between: nothing may
 /// grow.
 final class Soak {
     private static final int ROUNDS = 8;
     private static final int VERDICTS = 500;
-    private static final int CLIENTS = 8;
     private static final int LOOKS_MAX = 60;
 
     private Soak() {}
@@ -22,17 +22,26 @@ final class Soak {
     static void run(Path root, Path home, Workload workload)
             throws IOException, InterruptedException, ExecutionException {
         try (Onsite onsite = Onsite.start(root, home)) {
-            Bench.rate(onsite, workload, CLIENTS, 100);
+            Workload.Client client = problem -> submit(onsite, workload, problem);
+            workload.rate(100, client);
             System.out.println(
                     "| submissions | a second | processes | MB resident | of the server | descriptors | cgroups |");
             System.out.println("|---:|---:|---:|---:|---:|---:|---:|");
             print(100, 0, atRest(onsite));
             for (int round = 1; round <= ROUNDS; round++) {
-                double rate = Bench.rate(onsite, workload, CLIENTS, VERDICTS);
+                double rate = workload.rate(VERDICTS, client);
                 print(100 + round * VERDICTS, rate, atRest(onsite));
             }
         }
         System.out.println("cgroups after the end: " + controlGroups());
+    }
+
+    /// Waits for the explanation too, so that its processes are part of the test.
+    private static void submit(Onsite onsite, Workload workload, String problem)
+            throws IOException, InterruptedException {
+        String source = workload.source(problem, Language.JAVA);
+        String verdict = onsite.submit(problem, Language.JAVA, source).path("verdict").asText();
+        Workload.requireAccepted(problem, verdict);
     }
 
     private static void print(int submissions, double rate, Footprint footprint)
@@ -50,7 +59,7 @@ final class Soak {
     }
 
     /// Waits until the pools are full again and nothing is on its way out.
-    static Footprint atRest(Onsite onsite) throws IOException, InterruptedException {
+    private static Footprint atRest(Onsite onsite) throws IOException, InterruptedException {
         List<Integer> seen = new ArrayList<>();
         for (int look = 0; look < LOOKS_MAX; look++) {
             Thread.sleep(500);

@@ -6,17 +6,28 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 
 /// What the benchmark submits: the accepted solutions of problems drawn from the catalog. The same
 /// seed draws the same problems.
 final class Workload {
+    private static final int CLIENTS = 8;
+
     private final Path catalog;
     private final List<String> problems;
-    private final AtomicInteger submissions = new AtomicInteger();
+
+    /// Submits to a problem, and waits.
+    @FunctionalInterface
+    interface Client {
+        void submit(String problem) throws IOException, InterruptedException;
+    }
 
     /// These problems, each of which has a solution in every language.
     Workload(Path catalog, List<String> problems) {
@@ -58,8 +69,47 @@ final class Workload {
     String source(String problem, Language language) throws IOException {
         return Files.readString(file(problem, language))
                 + (language == Language.PYTHON ? "\n# " : "\n// ")
-                + "submission "
-                + submissions.incrementAndGet()
+                + UUID.randomUUID()
                 + "\n";
+    }
+
+    /// Submits a text that no server has seen, and waits until its verdict is known.
+    ///
+    /// @throws IOException unless it's accepted
+    Onsite.Judged submit(Onsite onsite, String problem, Language language)
+            throws IOException, InterruptedException {
+        Map<String, String> files = Map.of(language.fileName(), source(problem, language));
+        Onsite.Judged judged = onsite.verdict(problem, language, files);
+        requireAccepted(problem, judged.verdict());
+        return judged;
+    }
+
+    static void requireAccepted(String problem, String verdict) throws IOException {
+        if (!verdict.equals("AC")) {
+            throw new IOException("the solution of " + problem + " got the verdict " + verdict);
+        }
+    }
+
+    /// Verdicts per second with eight clients, each of which submits again immediately.
+    double rate(int verdicts, Client client) throws InterruptedException, ExecutionException {
+        long began = System.nanoTime();
+        var threads = Executors.newFixedThreadPool(CLIENTS);
+        try {
+            List<Future<String>> all = new ArrayList<>();
+            for (int i = 0; i < verdicts; i++) {
+                String problem = problems.get(i % problems.size());
+                all.add(
+                        threads.submit(() -> {
+                            client.submit(problem);
+                            return problem;
+                        }));
+            }
+            for (Future<String> each : all) {
+                each.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        return verdicts / (Samples.millisSince(began) / 1_000);
     }
 }
