@@ -43,7 +43,7 @@ check_folder() {
 }
 
 forget_quick_start() {
-    rm -rf "$built/onsite.aot" "$built"/content.snapshot* "$built/native" "$built/untrained"
+    rm -rf "$built"/*.aot "$built"/content.snapshot* "$built/native" "$built/untrained"
 }
 
 build() {
@@ -76,6 +76,7 @@ build() {
 
 missing=
 if stale; then
+    [ "${1:-}" != --train-in-background ] || exit 0 # never build beside the server that runs this build
     check_before_waiting
     check_folder
     find_jdk || missing=jdk

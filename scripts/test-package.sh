@@ -10,7 +10,13 @@ provide_for_tests jdk maven bubblewrap python3 go zip || exit 2
 
 work=$(mktemp -d)
 installed=
+server=
+stop_server() {
+    [ -z "$server" ] || { kill "$server" && wait "$server"; } || true
+    server=
+}
 clean_up() {
+    stop_server
     [ -z "$installed" ] || dpkg --purge onsite >/dev/null
     chmod -R u+w "$work" && rm -rf "$work"
 }
@@ -28,13 +34,41 @@ try() { # NAME LAUNCHER
     echo "$1: accepts Java, Python and Go"
 }
 
+has_cache() { compgen -G "$work/a cache/onsite/*/$1.aot" >/dev/null; }
+
+# The first server is up before it has trained, and trains on its own.
+try_first_start() { # LAUNCHER
+    XDG_CACHE_HOME="$work/a cache" ONSITE_HOME="$work/some data" JAVA_HOME=/nowhere \
+        "$1" --port 0 >"$work/server.log" 2>&1 </dev/null &
+    server=$!
+    until grep -qs 'Onsite is at' "$work/server.log"; do
+        kill -0 "$server" || { cat "$work/server.log"; say "FAILED: the server doesn't start"; exit 1; }
+        sleep 0.2
+    done
+    ! has_cache onsite || { say "FAILED: the first start waited for its training"; exit 1; }
+    judge "$1" Solution.java
+    local deadline=$((SECONDS + 900))
+    until has_cache onsite; do
+        if [ $SECONDS -gt $deadline ] || compgen -G "$work/a cache/onsite/*/untrained" >/dev/null; then
+            say "FAILED: the server made no caches for quick starts"
+            exit 1
+        fi
+        sleep 1
+    done
+    for name in client judge; do
+        has_cache $name || { say "FAILED: there's no $name.aot"; exit 1; }
+    done
+    judge "$1" Solution.java
+    stop_server
+}
+
 ./onsite package --output "$work" >/dev/null
 
 mkdir "$work/a folder"
 tar -C "$work/a folder" -xzf "$work"/onsite-*.tar.gz
 chmod -R a-w "$work/a folder"
+try_first_start "$work/a folder/onsite/onsite"
 try archive "$work/a folder/onsite/onsite"
-compgen -G "$work/a cache/onsite/*/onsite.aot" >/dev/null || { say "FAILED: there's no cache for quick starts"; exit 1; }
 
 if ! compgen -G "$work/*.deb" >/dev/null; then
     say "There's no .deb to test on this system."

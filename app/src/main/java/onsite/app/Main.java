@@ -19,8 +19,9 @@ import onsite.app.terminal.Terminal;
 /// the content; `onsite.snapshot`, where what it was read as may be kept; `onsite.templates`, in
 /// development, the folder of the templates' source; `onsite.out` and `onsite.err`, `terminal`
 /// where a person reads that stream; `onsite.in`, `terminal` where a person can answer a question;
-/// `onsite.launcher`, its own path. Tests share compiled toolchains in `onsite.toolchains`, and
-/// generated tests in `onsite.generated`.
+/// `onsite.launcher`, its own path; `onsite.untrained` and `onsite.native` for a server without a
+/// class cache ([BackgroundTraining], [SqliteLibrary]). Tests share compiled toolchains in
+/// `onsite.toolchains`, and generated tests in `onsite.generated`.
 public final class Main {
     private Main() {}
 

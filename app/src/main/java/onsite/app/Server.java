@@ -51,6 +51,10 @@ final class Server implements AutoCloseable {
     /// counts from when the journal has been read.
     private static final Duration HEAD_START = Duration.ofMillis(400);
 
+    /// Without a class cache, the first page takes longer. The workshop probably has to build its
+    /// own caches and Go's library, too, which keeps every core busy.
+    private static final Duration UNTRAINED_HEAD_START = Duration.ofSeconds(3);
+
     private final Hosting hosting;
     private final Store store;
     private final WebServer web;
@@ -79,7 +83,7 @@ final class Server implements AutoCloseable {
     ///   shows every edit of a template, a script, a style or the content
     static Server start(Surroundings surroundings, Hosting hosting, Optional<Path> templates) {
         Home home = surroundings.home();
-        Future<Store> opening = begun("opening-store", hosting::openStore);
+        Future<Store> opening = begun("opening-store", () -> openStore(hosting));
         Future<Assets> preparing = begun("preparing-web", WebServer::prepare);
         var content = new AtomicReference<>(read(surroundings, opening));
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -161,7 +165,11 @@ final class Server implements AutoCloseable {
                             shared::close,
                             store::close,
                             garbage::close);
-            var _ = reading.thenRun(() -> shared.openAfter(HEAD_START));
+            var training = BackgroundTraining.ifDue(() -> submissions.underWay() > 0);
+            Duration headStart = training.isPresent() ? UNTRAINED_HEAD_START : HEAD_START;
+            var _ = reading.thenRun(() -> shared.openAfter(headStart));
+            // Any earlier, the workshop could wait for a cache that the training builds slowly.
+            training.ifPresent(due -> shared.whenOpen(due::start));
             submissions.recoverEvery(RECOVERY_PAUSE);
             return new Server(hosting, store, web, stops);
         } catch (WebServer.PortInUse e) {
@@ -171,6 +179,11 @@ final class Server implements AutoCloseable {
             store.close();
             throw e;
         }
+    }
+
+    private static Store openStore(Hosting hosting) {
+        SqliteLibrary.unpack();
+        return hosting.openStore();
     }
 
     /// Reads while the store is being opened, and leaves no store open behind a failure.

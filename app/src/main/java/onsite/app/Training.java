@@ -4,29 +4,31 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.command.Surroundings;
 import onsite.app.terminal.Terminal;
-import org.sqlite.util.LibraryLoaderUtil;
 
 /// Loads the classes that a start needs, so that the JVM can write them to an ahead-of-time cache.
 ///
 /// The launcher runs it once after each build, with `-XX:AOTCacheOutput`. It opens the program in
 /// an empty home folder, requests a few pages, practices, makes a plan, judges a few submissions as
 /// the command line does, and ends. It also leaves behind what every start would otherwise create
-/// again: the parsed content, the class caches of the judge's workers, and SQLite's library as a
-/// separate file, in the folder that `onsite.native` names.
+/// again: the parsed content, the class caches of the judge's workers, and [SqliteLibrary].
+///
+/// `onsite judge` gets two smaller caches, in the folder that `onsite.caches` names: `client.aot`
+/// beside a server, and `judge.aot` without one.
 public final class Training {
     private static final List<String> PATHS =
             List.of(
@@ -44,7 +46,7 @@ public final class Training {
 
     private Training() {}
 
-    public static void main(String[] words) throws IOException {
+    public static void main(String[] words) throws IOException, InterruptedException {
         var nowhere =
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         var surroundings =
@@ -56,9 +58,13 @@ public final class Training {
                         Optional.ofNullable(System.getProperty("onsite.snapshot")).map(Path::of),
                         Clock.systemUTC(),
                         Features.ALL);
-        unpackSqlite(Path.of(System.getProperty("onsite.native")));
+        SqliteLibrary.unpack();
         Program.run(surroundings, port -> 0, "problems");
+        List<String> java = judge(surroundings, "Solution.java");
         try (Server server = Server.start(surroundings, 0)) {
+            // Pages come last, because Today starts to generate tests that nobody needs here.
+            var _ = surroundings.server().run(java);
+            train("client.aot", java);
             for (String path : PATHS) {
                 visit(server, path, "");
             }
@@ -71,33 +77,40 @@ public final class Training {
             visit(server, "/welcome", "company=google&hours=2&date=" + interview);
             visit(server, "/today", "");
             visit(server, "/plan", "");
-            judge(surroundings, "Solution.java");
-            visit(server, "/today", "");
         }
-        judge(surroundings, "solution.py");
-        judge(surroundings, "Solution.java");
+        for (List<String> line : List.of(judge(surroundings, "solution.py"), java)) {
+            QuickStart.run(surroundings, port -> 0, line.toArray(String[]::new));
+        }
+        train("judge.aot", java);
         System.exit(0);
     }
 
-    /// Uses the running server if there is one, like any other `onsite judge`.
-    private static void judge(Surroundings surroundings, String solution) {
+    /// @return the words of a command line
+    private static List<String> judge(Surroundings surroundings, String solution) {
         Path file =
                 surroundings
                         .content()
                         .resolve("problems/two-sum/submissions/accepted")
                         .resolve(solution);
-        QuickStart.run(surroundings, port -> 0, "judge", "--problem", "two-sum", file.toString());
+        return List.of("judge", "--problem", "two-sum", file.toString());
     }
 
-    private static void unpackSqlite(Path folder) throws IOException {
-        String name = LibraryLoaderUtil.getNativeLibName();
-        String resource = LibraryLoaderUtil.getNativeLibResourcePath() + "/" + name;
-        try (InputStream packed = LibraryLoaderUtil.class.getResourceAsStream(resource)) {
-            if (packed != null) { // else there is none for this machine, as the store will say
-                Files.createDirectories(folder);
-                Files.copy(packed, folder.resolve(name), StandardCopyOption.REPLACE_EXISTING);
-                System.setProperty("org.sqlite.lib.path", folder.toString());
-            }
+    /// Writes a cache for one command line, from a JVM with the same options as this one.
+    private static void train(String name, List<String> words)
+            throws IOException, InterruptedException {
+        Path cache = Path.of(System.getProperty("onsite.caches"), name);
+        var command = new ArrayList<String>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> !option.startsWith("-XX:AOT"))
+                .forEach(command::add);
+        command.add("-XX:AOTCacheOutput=" + cache);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(words);
+        var builder = new ProcessBuilder(command).inheritIO();
+        builder.environment().remove("ONSITE_CONTENT");
+        if (builder.start().waitFor() != 0) {
+            Files.deleteIfExists(cache);
         }
     }
 

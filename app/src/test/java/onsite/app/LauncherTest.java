@@ -1,6 +1,7 @@
 package onsite.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import onsite.workshop.sandbox.Programs;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,7 +63,73 @@ class LauncherTest {
         Files.writeString(lib.resolve("build"), "linux-x64 " + build + "\n");
     }
 
+    /// A package whose training leaves its pid in a pipe, and waits for a line from another one.
+    private void packWithSlowTraining() throws Exception {
+        pack("1");
+        for (String pipe : List.of("began", "finish")) {
+            assertThat(new ProcessBuilder("mkfifo", folder + "/" + pipe).start().waitFor())
+                    .isZero();
+        }
+        program(
+                root.resolve("runtime/bin/java"),
+                """
+                for word; do
+                    case $word in
+                        -XX:AOTCacheOutput=*)
+                            echo $$ $(ps -o nice= -p $$) > '%1$s/began'
+                            read -r line < '%1$s/finish'
+                            cd "$(dirname "${word#*=}")" && touch onsite.aot client.aot judge.aot ;;
+                        -XX:AOTCache=*) echo "${word##*/}" ;;
+                        -Donsite.untrained=true) echo untrained ;;
+                    esac
+                done
+                """
+                        .formatted(folder));
+    }
+
+    /// @param launcher what the server starts, and writes to
+    private record Trainer(Process launcher, ProcessHandle job, String niceness) {
+        void signal(String name) throws IOException {
+            launcher.getOutputStream().write((name + "\n").getBytes(StandardCharsets.US_ASCII));
+            launcher.getOutputStream().flush();
+        }
+
+        void awaitStopped(boolean stopped) throws Exception {
+            var ps = new ProcessBuilder("ps", "-o", "state=", "-p", "" + job.pid());
+            while (output(ps.start()).strip().startsWith("T") != stopped) {
+                Thread.sleep(10);
+            }
+        }
+    }
+
+    private Trainer trainInBackground() throws Exception {
+        Process launcher = start("--train-in-background");
+        String[] began = output(new ProcessBuilder("cat", folder + "/began").start()).split("\\s");
+        ProcessHandle job = ProcessHandle.of(Long.parseLong(began[0])).orElseThrow();
+        return new Trainer(launcher, job, began[1]);
+    }
+
+    private void finish(Trainer trainer) throws Exception {
+        Files.writeString(folder.resolve("finish"), "\n");
+        assertThat(trainer.launcher().waitFor()).isZero();
+    }
+
+    private void announceServer(long pid) throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve("home")).resolve("server-1.json"),
+                "{\"port\":1,\"pid\":" + pid + ",\"started\":0}");
+    }
+
+    private static String output(Process process) throws IOException {
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
     private String launch(String... words) throws Exception {
+        Process process = start(words);
+        return output(process) + "exit " + process.waitFor();
+    }
+
+    private Process start(String... words) throws IOException {
         var command = new ArrayList<>(List.of("sh", root.resolve("onsite").toString()));
         command.addAll(List.of(words));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -69,10 +137,7 @@ class LauncherTest {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("ONSITE_HOME", folder + "/home");
         builder.environment().put("XDG_CACHE_HOME", folder + "/cache");
-        Process process = builder.start();
-        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                + "exit "
-                + process.waitFor();
+        return builder.start();
     }
 
     @Test
@@ -108,6 +173,85 @@ class LauncherTest {
         assertThat(launch("doctor")).isEqualTo("quick\nexit 0");
         pack("2");
         assertThat(launch("doctor")).contains("preparing");
+    }
+
+    @Test
+    void theFirstServerStartsAtOnceAndNobodyWaitsForItsTraining() throws Exception {
+        packWithSlowTraining();
+        assertThat(launch()).isEqualTo("untrained\nexit 0");
+
+        Trainer trainer = trainInBackground();
+        announceServer(ProcessHandle.current().pid());
+        assertThat(trainer.niceness()).isIn("19", "20");
+        assertThat(launch("doctor")).isEqualTo("exit 0");
+        assertThat(launch("judge", "a.py")).isEqualTo("exit 0");
+        finish(trainer);
+
+        assertThat(launch()).isEqualTo("onsite.aot\nexit 0");
+    }
+
+    @Test
+    void theServerPausesAndResumesTheTraining() throws Exception {
+        packWithSlowTraining();
+        Trainer trainer = trainInBackground();
+
+        trainer.signal("STOP");
+        trainer.awaitStopped(true);
+        trainer.signal("CONT");
+        trainer.awaitStopped(false);
+
+        finish(trainer);
+    }
+
+    @Test
+    void aPausedTrainingEndsWithItsServerAndIsTriedAgain() throws Exception {
+        packWithSlowTraining();
+        Trainer trainer = trainInBackground();
+        trainer.signal("STOP");
+        trainer.awaitStopped(true);
+
+        trainer.launcher().getOutputStream().close();
+
+        assertThat(trainer.launcher().waitFor()).isZero();
+        assertThat(trainer.job().isAlive()).isFalse();
+        assertThat(launch()).isEqualTo("untrained\nexit 0");
+    }
+
+    @Test
+    void aSecondLauncherLeavesTheTrainingToTheFirst() throws Exception {
+        assumeTrue(Programs.find("flock").isPresent(), "needs flock");
+        packWithSlowTraining();
+        Trainer trainer = trainInBackground();
+
+        assertThat(launch("--train-in-background")).isEqualTo("exit 0");
+        assertThat(launch("doctor")).isEqualTo("exit 0");
+
+        finish(trainer);
+    }
+
+    @Test
+    void aTrainingOfAnOlderBuildLeavesNothingBehind() throws Exception {
+        packWithSlowTraining();
+        Trainer trainer = trainInBackground();
+        Files.writeString(root.resolve("lib/build"), "linux-x64 2\n");
+        launch("--version");
+
+        finish(trainer);
+
+        assertThat(launch()).isEqualTo("untrained\nexit 0");
+    }
+
+    @Test
+    void judgeIsAClientOnlyBesideALivingServer() throws Exception {
+        packWithSlowTraining();
+        Trainer trainer = trainInBackground();
+        finish(trainer);
+
+        assertThat(launch("judge", "a.py")).isEqualTo("judge.aot\nexit 0");
+        announceServer(ProcessHandle.current().pid());
+        assertThat(launch("judge", "a.py")).isEqualTo("client.aot\nexit 0");
+        announceServer(trainer.launcher().pid());
+        assertThat(launch("judge", "a.py")).isEqualTo("judge.aot\nexit 0");
     }
 
     @Test
