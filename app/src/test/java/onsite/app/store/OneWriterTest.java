@@ -1,0 +1,172 @@
+package onsite.app.store;
+
+import static onsite.app.store.FullJournal.NOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import onsite.app.coding.Judgements;
+import onsite.app.store.Applications.Listed;
+import onsite.app.store.EntryMerge.Row;
+import onsite.career.application.Application;
+import onsite.career.application.Stage;
+import onsite.career.application.Tracked;
+import onsite.coach.memory.Rating;
+import onsite.exercise.ExerciseId;
+import onsite.exercise.Language;
+import onsite.exercise.Scope;
+import onsite.exercise.Slug;
+import onsite.exercise.Submission;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Everybody shares one writer, so nobody may keep it for long.
+@Timeout(120)
+class OneWriterTest {
+    private static final int ROWS = 500;
+
+    @TempDir private Path folder;
+    private final Random random = new Random(1);
+
+    @OnBothDatabases
+    void aSaveWaitsForOnlyAFewRowsOfALargeImport(Databases database) throws Exception {
+        try (Store store = database.open(folder, "store")) {
+            Entries<Kind.Text> wins = store.journal().entries(Kind.WIN);
+            var saving = new Thread(() -> wins.put("save", new Kind.Text("a"), NOON));
+            List<Row> meanwhile = new ArrayList<>();
+            var batches = new Batches(store, Person.LOCAL, meanwhile::add);
+            batches.add(
+                    0,
+                    (_, _) -> {
+                        saving.start();
+                        while (!store.hasWaitingWriter()) {
+                            Thread.onSpinWait();
+                        }
+                    });
+            int size = 500;
+            for (int i = 0; i < ROWS; i++) {
+                var row = new Row(Kind.WIN.word(), "row" + i, "{\"text\":\"a\"}", 1);
+                batches.add(size, (_, statements) -> batches.insert(statements, row));
+            }
+
+            batches.write();
+            saving.join();
+
+            List<Row> rows = store.read(handle -> Batches.entries(handle, Person.LOCAL, 0));
+            assertThat(rows).hasSize(ROWS + 1);
+            assertThat(rows.stream().map(Row::id).toList().indexOf("save"))
+                    .isBetween(0, Batches.CROWDED_CHARACTERS_MAX / size);
+            assertThat(meanwhile).extracting(Row::id).containsExactly("save");
+        }
+    }
+
+    private static Listed onsite(int number) {
+        var application = Application.to("Company " + number, "SRE").at(Stage.ONSITE);
+        return new Listed(application, LocalDate.of(2026, 10, 5));
+    }
+
+    private List<Listed> paste(Journal journal, int count, Function<Application, String> key) {
+        List<Listed> list = IntStream.range(0, count).mapToObj(OneWriterTest::onsite).toList();
+        return journal.applications().addMissing(list, key, ZoneOffset.UTC, NOON, random);
+    }
+
+    @OnBothDatabases
+    void aLongListOfApplicationsNeedsNoQueryForEachOne(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            long before = store.queries();
+
+            assertThat(paste(store.journal(), ROWS, Application::company)).hasSize(ROWS);
+
+            assertThat(store.queries() - before).isLessThan(10);
+            List<Tracked> all = store.journal().applications().all(ZoneOffset.UTC);
+            assertThat(all).hasSize(ROWS);
+            assertThat(all.getLast().now()).isEqualTo(onsite(ROWS - 1).application());
+            assertThat(all.getLast().changes().getFirst().on()).hasToString("2026-10-05");
+            assertThat(all.getLast().changes())
+                    .extracting(change -> change.after().stage())
+                    .containsExactly(Stage.APPLIED, Stage.ONSITE);
+        }
+    }
+
+    @OnBothDatabases
+    void aListThatIsPastedTwiceAtOnceIsAddedOnce(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            Journal journal = store.journal();
+            var overtaken = new AtomicBoolean();
+            Function<Application, String> slowKey =
+                    each -> {
+                        if (each.company().equals("Company 2") && !overtaken.getAndSet(true)) {
+                            assertThat(paste(journal, 2, Application::company)).hasSize(2);
+                        }
+                        return each.company();
+                    };
+
+            assertThat(paste(journal, 3, slowKey)).containsExactly(onsite(2));
+            assertThat(journal.applications().all(ZoneOffset.UTC)).hasSize(3);
+        }
+    }
+
+    @OnBothDatabases
+    void aChangeComesLastInItsApplicationEvenIfTheClockWasSetBack(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            Applications applications = store.journal().applications();
+            Tracked first = applications(store).getFirst();
+            Application offer = first.now().at(Stage.OFFER);
+
+            applications.add(
+                    new SubmissionId(first.id()), offer, Optional.empty(), NOON.minusSeconds(60));
+
+            assertThat(applications.all(ZoneOffset.UTC))
+                    .extracting(each -> each.now().stage())
+                    .containsExactly(Stage.OFFER, Stage.ONSITE);
+        }
+    }
+
+    private List<Tracked> applications(Store store) {
+        assertThat(paste(store.journal(), 2, Application::company)).hasSize(2);
+        return store.journal().applications().all(ZoneOffset.UTC);
+    }
+
+    @OnBothDatabases
+    void practiceThatIsKnownAlreadyNeedsNoWriter(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            Done done = Done.rated(ExerciseId.of("a"), Rating.GOOD, Duration.ofMinutes(9), NOON);
+            store.journal().done().add(done);
+            double before = store.writingSeconds();
+
+            store.journal().done().add(done);
+
+            assertThat(store.writingSeconds()).isEqualTo(before);
+        }
+    }
+
+    @OnBothDatabases
+    void onlyADamagedJudgementGivesWayToAnother(Databases database) {
+        try (Store store = database.open(folder, "store")) {
+            SubmissionLog log = store.submissions();
+            SubmissionId id = SubmissionId.next(NOON, random);
+            var submission = Submission.of(new Slug("two-sum"), Language.JAVA, "class");
+            log.accept(Person.LOCAL, id, submission, new Scope.All(), NOON);
+            log.announced(id, Judgements.wrong("Early."), NOON);
+            log.judged(id, Judgements.wrong(), NOON);
+            log.judged(id, Judgements.accepted(), NOON);
+            assertThat(log.find(id).flatMap(StoredSubmission::judgement))
+                    .contains(Judgements.wrong());
+
+            store.write(handle -> handle.execute("update judgements set judgement = ?", "{}"));
+            log.judged(id, Judgements.accepted(), NOON);
+
+            assertThat(log.find(id).flatMap(StoredSubmission::judgement))
+                    .contains(Judgements.accepted());
+        }
+    }
+}
