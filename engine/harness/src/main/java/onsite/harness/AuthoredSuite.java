@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// A loaded `Tests.java`: its suite, and its `valid` and `check` methods called with typed values.
 final class AuthoredSuite {
     private final Codec codec = new Codec(new AuthorValues());
+    private final AuthorInputs inputs = new AuthorInputs(codec);
     private final Signature signature;
     private final TestSuite suite;
     private final Method valid;
@@ -276,7 +277,7 @@ final class AuthoredSuite {
                 in.expect(',');
             }
             first = false;
-            arguments.add(codec.read(parameter.type(), in));
+            arguments.add(inputs.read(parameter.type(), in));
         }
     }
 
@@ -312,7 +313,7 @@ final class AuthoredSuite {
         var in = new JsonReader(answer);
         return switch (signature) {
             case Signature.Function function ->
-                    in.skip("null") ? null : codec.read(function.answerType(), in);
+                    in.skip("null") ? null : inputs.read(function.answerType(), in);
             case Signature.ClassOf type -> readResults(in);
         };
     }

@@ -1,13 +1,12 @@
 package onsite.harness;
 
 import java.lang.reflect.Array;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import onsite.exercise.Type;
 import org.jspecify.annotations.Nullable;
 
-/// Moves values between JSON and memory, led by their type.
+/// Knows the Java class of each type, and writes its values as JSON.
 ///
 /// Written without switches over types: the JVM spins a class for each such switch where it is
 /// first met, and this is met anew in every process.
@@ -36,54 +35,6 @@ final class Codec {
             return nodes.classOf(linked);
         }
         return type instanceof Type.ListOf ? List.class : void.class;
-    }
-
-    /// @throws WrongShape if the copy contains a node of the original
-    void requireApart(Type.Linked type, @Nullable Object original, @Nullable Object copy) {
-        nodes.requireApart(type, original, copy);
-    }
-
-    @Nullable Object read(Type type, JsonReader in) {
-        if (type instanceof Type.Scalar scalar) {
-            return switch (scalar) {
-                case INT -> in.readInt();
-                case LONG -> in.readLong();
-                case DOUBLE -> in.readDouble();
-                case BOOLEAN -> in.readBoolean();
-                case STRING -> in.readString();
-            };
-        }
-        if (type instanceof Type.ArrayOf array) {
-            return readArray(array.element(), in);
-        }
-        if (type instanceof Type.ListOf list) {
-            return readList(list.element(), in);
-        }
-        if (type instanceof Type.Linked linked) {
-            return nodes.read(linked, in);
-        }
-        throw new IllegalArgumentException(type + " has no values");
-    }
-
-    private Object readArray(Type element, JsonReader in) {
-        if (element == Type.Scalar.INT) {
-            return in.readInts();
-        }
-        List<@Nullable Object> values = readList(element, in);
-        Object array = Array.newInstance(classOf(element), values.size());
-        for (int i = 0; i < values.size(); i++) {
-            Array.set(array, i, values.get(i));
-        }
-        return array;
-    }
-
-    private List<@Nullable Object> readList(Type element, JsonReader in) {
-        var values = new ArrayList<@Nullable Object>();
-        in.expect('[');
-        while (!in.endOfArray(values.isEmpty())) {
-            values.add(read(element, in));
-        }
-        return values;
     }
 
     /// @throws WrongShape if the value is not of the type

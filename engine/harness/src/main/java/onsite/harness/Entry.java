@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Calls the submission by reflection instead of generating source around it, so that nothing else
 /// that it declares (a package, a `main`, a class with the name of one of ours) can get in the way.
 final class Entry {
+    private final SubmissionNodes nodes;
     private final Codec codec;
     private final Forms forms;
     private final Construction construction;
@@ -30,13 +31,18 @@ final class Entry {
     @SuppressWarnings("ArrayRecordComponent") // reflection takes an array as it is
     record Prepared(Operation operation, @Nullable Object[] arguments) {}
 
+    /// A test of a class: the constructor's arguments, and the calls.
+    @SuppressWarnings("ArrayRecordComponent") // reflection takes an array as it is
+    record Life(@Nullable Object[] arguments, List<Prepared> calls) {}
+
     /// @param operations keyed by their names in the signature
     Entry(
-            Codec codec,
+            SubmissionNodes nodes,
             Construction construction,
             Parameters constructorParameters,
             Map<String, Operation> operations) {
-        this.codec = codec;
+        this.nodes = nodes;
+        this.codec = new Codec(nodes);
         this.forms = new Forms(codec);
         this.construction = construction;
         this.constructorParameters = constructorParameters;
@@ -58,11 +64,7 @@ final class Entry {
         return back.codec;
     }
 
-    Parameters constructorParameters() {
-        return constructorParameters;
-    }
-
-    Operation operation(String name) {
+    private Operation operation(String name) {
         Operation operation = operations.get(name);
         if (operation == null) {
             throw new IllegalArgumentException("the signature has no method " + name);
@@ -70,44 +72,54 @@ final class Entry {
         return operation;
     }
 
-    /// Reads `[a,b]` into arguments.
-    @Nullable Object[] readArguments(Parameters parameters, JsonReader in) {
-        in.expect('[');
-        @Nullable Object[] arguments = new @Nullable Object[parameters.types().size()];
-        for (int i = 0; i < arguments.length; i++) {
-            if (i > 0) {
-                in.expect(',');
-            }
-            arguments[i] = readArgument(parameters, i, in);
+    Prepared read(Signature.Function function, byte[] test) {
+        if (function.answer() instanceof Signature.Answer.Copy) {
+            nodes.rememberGiven();
         }
-        in.expect(']');
+        Operation operation = operation(function.method().name());
+        var in = new Columns(test, codec, nodes);
+        return new Prepared(operation, arguments(operation.parameters(), 1, in)[0]);
+    }
+
+    Life read(Signature.ClassOf type, byte[] test) {
+        var in = new Columns(test, codec, nodes);
+        @Nullable Object[] first = arguments(constructorParameters, 1, in)[0];
+        int[] order = in.numbers(in.number());
+        int count = type.methods().size();
+        Operation[] methods = new Operation[count];
+        @Nullable Object[][][] arguments = new Object[count][][];
+        for (int i = 0; i < count; i++) {
+            methods[i] = operation(type.methods().get(i).name());
+            arguments[i] = arguments(methods[i].parameters(), in.number(), in);
+        }
+        int[] made = new int[count];
+        var calls = new ArrayList<Prepared>(order.length);
+        for (int method : order) {
+            calls.add(new Prepared(methods[method], arguments[method][made[method]++]));
+        }
+        return new Life(first, calls);
+    }
+
+    /// @return for each call, its arguments
+    private @Nullable Object[][] arguments(Parameters parameters, int calls, Columns in) {
+        List<Type> types = parameters.types();
+        @Nullable Object[][] arguments = new Object[calls][];
+        int width = types.size();
+        for (int call = 0; call < calls; call++) {
+            arguments[call] = new Object[width];
+        }
+        var declared = parameters.declared();
+        for (int i = 0; i < width; i++) {
+            Type type = types.get(i);
+            Object column = in.column(type, calls);
+            for (int call = 0; call < calls; call++) {
+                Object value = Columns.element(column, call);
+                @Nullable Object[] row = arguments[call];
+                row[i] =
+                        declared == null ? value : forms.given(type, value, declared[i]);
+            }
+        }
         return arguments;
-    }
-
-    private @Nullable Object readArgument(Parameters parameters, int i, JsonReader in) {
-        Type type = parameters.types().get(i);
-        Object value = codec.read(type, in);
-        return parameters.declared() == null
-                ? value
-                : forms.given(type, value, parameters.declared()[i]);
-    }
-
-    /// Reads the rest of the calls of a class, `,["put",1,1],["get",1]]`.
-    List<Prepared> readCalls(JsonReader in) {
-        var calls = new ArrayList<Prepared>();
-        while (!in.endOfArray(false)) {
-            in.expect('[');
-            Operation operation = operation(in.readString());
-            Parameters parameters = operation.parameters();
-            @Nullable Object[] arguments = new @Nullable Object[parameters.types().size()];
-            for (int i = 0; i < arguments.length; i++) {
-                in.expect(',');
-                arguments[i] = readArgument(parameters, i, in);
-            }
-            in.expect(']');
-            calls.add(new Prepared(operation, arguments));
-        }
-        return calls;
     }
 
     /// @throws InvocationTargetException with whatever the submission threw

@@ -25,6 +25,7 @@ final class EntryFit {
     private final String typeName;
     private final List<Signature.Method> asked;
     private final boolean isClass;
+    private final SubmissionNodes nodes;
     private final Codec codec;
     private final Forms forms;
     private final Map<String, Entry.Operation> operations = new HashMap<>();
@@ -38,7 +39,8 @@ final class EntryFit {
     EntryFit(Signature signature, MemoryClassLoader loader, String binaryName) {
         this.type = load(loader, binaryName);
         this.isClass = signature instanceof Signature.ClassOf;
-        this.codec = new Codec(new SubmissionNodes(loader, binaryName));
+        this.nodes = new SubmissionNodes(loader, binaryName);
+        this.codec = new Codec(nodes);
         this.forms = new Forms(codec);
         if (signature instanceof Signature.ClassOf wanted) {
             String name = type.getSimpleName();
@@ -112,7 +114,7 @@ final class EntryFit {
         return changes.isEmpty()
                 ? Optional.of(
                         new Entry(
-                                codec,
+                                nodes,
                                 found.orElseThrow(),
                                 new Entry.Parameters(types, declared),
                                 operations))

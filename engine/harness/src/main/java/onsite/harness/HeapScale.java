@@ -3,7 +3,6 @@ package onsite.harness;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
-import java.util.List;
 import onsite.exercise.Signature;
 import org.jspecify.annotations.Nullable;
 
@@ -39,28 +38,16 @@ final class HeapScale {
     }
 
     private @Nullable Object run(byte[] test) throws InvocationTargetException {
-        var line = new JsonReader(test);
-        return switch (signature) {
-            case Signature.Function function -> {
-                var operation = entry.operation(function.method().name());
-                var call =
-                        new Entry.Prepared(
-                                operation, entry.readArguments(operation.parameters(), line));
-                yield entry.call(function, call);
-            }
-            case Signature.ClassOf type -> {
-                line.expect('[');
-                @Nullable Object[] arguments =
-                        entry.readArguments(entry.constructorParameters(), line);
-                List<Entry.Prepared> calls = entry.readCalls(line);
-                var results = new ArrayList<@Nullable Object>(calls.size());
-                Object target = entry.construct(arguments);
-                for (Entry.Prepared call : calls) {
-                    results.add(Entry.call(target, call));
-                }
-                yield results;
-            }
-        };
+        if (signature instanceof Signature.Function function) {
+            return entry.call(function, entry.read(function, test));
+        }
+        Entry.Life life = entry.read((Signature.ClassOf) signature, test);
+        var results = new ArrayList<@Nullable Object>(life.calls().size());
+        Object target = entry.construct(life.arguments());
+        for (Entry.Prepared call : life.calls()) {
+            results.add(Entry.call(target, call));
+        }
+        return results;
     }
 
     private long live(byte[] test, long share)

@@ -3,6 +3,7 @@ package onsite.harness;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 import onsite.exercise.Signature;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the judge's side of the conversation: lines of UTF-8.
+/// Reads the judge's side of the conversation: lines of UTF-8, and frames.
 final class Lines {
     private final InputStream in;
     private byte[] buffer = new byte[1 << 16];
@@ -43,6 +44,36 @@ final class Lines {
             }
             end += read;
         }
+    }
+
+    /// @return null at the end of the stream
+    @Nullable Frame nextFrame() throws IOException {
+        byte[] head = new byte[Frame.HEAD_BYTES];
+        if (!fill(head)) {
+            return null;
+        }
+        ByteBuffer numbers = Frame.littleEndian(head);
+        int kind = numbers.getInt();
+        byte[] body = new byte[numbers.getInt()];
+        return fill(body) ? new Frame(kind, body) : null;
+    }
+
+    /// @return false if the stream ends first
+    private boolean fill(byte[] bytes) throws IOException {
+        for (int filled = 0; filled < bytes.length; ) {
+            if (at == end) {
+                at = 0;
+                end = Math.max(0, in.read(buffer));
+                if (end == 0) {
+                    return false;
+                }
+            }
+            int count = Math.min(end - at, bytes.length - filled);
+            System.arraycopy(buffer, at, bytes, filled, count);
+            at += count;
+            filled += count;
+        }
+        return true;
     }
 
     private static int indexOfNewline(byte[] bytes, int from, int to) {

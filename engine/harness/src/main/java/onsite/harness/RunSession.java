@@ -5,11 +5,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,27 +17,25 @@ import org.jspecify.annotations.Nullable;
 
 /// One submission from its classes to the answer of its last test.
 ///
-/// The judge sends the nonce, the signature, the classes, then one line for each test. For each
+/// The judge sends the nonce, the signature, the classes, then a [Frame] for each test. For each
 /// test one line goes back: the nonce, a kind, the CPU time of the call in nanoseconds, and the
-/// payload. A test after the words `heap` and a number is weighed and not answered: the payload of
-/// its `ok` is the [HeapScale.Weight], `[allocated,live]`.
+/// payload. If a test is weighed, the payload of its `ok` is the [HeapScale.Weight],
+/// `[allocated,live]`.
 ///
 /// | kind    | payload |
 /// |---------|---------|
 /// | `entry` | a sentence: the class or method asked for is missing; nothing follows |
-/// | `ok`    | the answer, canonical JSON |
+/// | `ok`    | the answer; see `onsite.workshop.wire` |
 /// | `wrong` | a sentence: the answer has no place in its type |
 /// | `error` | JSON with `type`, `message`, `line` of what was thrown; the type is `onsite.Deadlock`
 /// where every thread of the submission waits for another |
 /// | `end`   | nothing: every test was run |
 ///
-/// A line that says `program` in place of a test brings the classes of another program of the same
-/// signature, which answers from there on: loaded by a loader of its own, so that it meets no
-/// static state of the one before. If that has left a thread running, the session ends instead.
+/// After [Frame#PROGRAM], another program of the same signature answers. It gets its own class
+/// loader, so it sees no static state of the one before. If that one has left a thread running, the
+/// session ends instead.
 final class RunSession {
     private static final int MESSAGE_CHARACTERS_MAX = 2_000;
-    private static final byte[] PROGRAM = "program".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] HEAP = "heap ".getBytes(StandardCharsets.US_ASCII);
 
     private final Lines in;
     private final OutputStream answers;
@@ -62,10 +58,10 @@ final class RunSession {
             Optional<Entry> loaded = entry(signature);
             int threadsBefore = Thread.activeCount();
             int index = 0;
-            for (byte[] line = in.nextBytes();
-                    line != null && loaded.isPresent();
-                    line = in.nextBytes()) {
-                if (Arrays.equals(line, PROGRAM)) {
+            for (Frame frame = in.nextFrame();
+                    frame != null && loaded.isPresent();
+                    frame = in.nextFrame()) {
+                if (frame.kind() == Frame.PROGRAM) {
                     if (Thread.activeCount() > threadsBefore) {
                         return;
                     }
@@ -75,10 +71,10 @@ final class RunSession {
                 Entry entry = loaded.get();
                 mark(index++);
                 testing = true;
-                if (line.length > 0 && line[0] == HEAP[0]) {
-                    weigh(new HeapScale(signature, entry), line);
+                if (frame.kind() == Frame.TEST) {
+                    test(signature, entry, frame.body());
                 } else {
-                    test(signature, entry, new JsonReader(line));
+                    weigh(new HeapScale(signature, entry), frame);
                 }
                 testing = false;
             }
@@ -140,29 +136,19 @@ final class RunSession {
         }
     }
 
-    private void test(Signature signature, Entry entry, JsonReader line) throws IOException {
+    private void test(Signature signature, Entry entry, byte[] test) throws IOException {
         var clock = new CpuClock(threads);
         try {
             var answer = new StringBuilder();
             if (signature instanceof Signature.Function function) {
-                var operation = entry.operation(function.method().name());
-                var call =
-                        new Entry.Prepared(
-                                operation, entry.readArguments(operation.parameters(), line));
-                String original = original(function, entry.answerCodec(), call);
+                Entry.Prepared call = entry.read(function, test);
                 clock.start();
                 Object result = entry.call(function, call);
                 clock.stop();
                 writeAnswer(function, entry.answerCodec(), call, result, answer);
-                if (!original.equals(original(function, entry.answerCodec(), call))) {
-                    throw new WrongShape("the original has changed, and has to stay as it was");
-                }
             } else {
-                line.expect('[');
-                @Nullable Object[] arguments =
-                        entry.readArguments(entry.constructorParameters(), line);
-                List<Entry.Prepared> calls = entry.readCalls(line);
-                writeResults(entry.codec(), calls, live(entry, arguments, calls, clock), answer);
+                Entry.Life life = entry.read((Signature.ClassOf) signature, test);
+                writeResults(entry.codec(), life.calls(), live(entry, life, clock), answer);
             }
             prints.flush();
             send("ok", clock.nanos(), answer);
@@ -186,13 +172,12 @@ final class RunSession {
     /// Calls one method after the other on one object.
     ///
     /// @return what each call gave, or what was [Written] of it
-    private static List<@Nullable Object> live(
-            Entry entry, @Nullable Object[] arguments, List<Entry.Prepared> calls, CpuClock clock)
+    private static List<@Nullable Object> live(Entry entry, Entry.Life life, CpuClock clock)
             throws InvocationTargetException {
-        var results = new ArrayList<@Nullable Object>(calls.size());
+        var results = new ArrayList<@Nullable Object>(life.calls().size());
         clock.start();
-        Object target = entry.construct(arguments);
-        for (Entry.Prepared call : calls) {
+        Object target = entry.construct(life.arguments());
+        for (Entry.Prepared call : life.calls()) {
             Object result = Entry.call(target, call);
             Type type = call.operation().result();
             if (type instanceof Type.Scalar || type == Type.Nothing.VOID) {
@@ -213,12 +198,9 @@ final class RunSession {
     /// its JSON, as it was when the call returned it.
     private record Written(String json) {}
 
-    /// `heap 4 [[1,2],3]`: the digit says how often to look.
-    private void weigh(HeapScale scale, byte[] line) throws IOException {
-        int looks = line[HEAP.length] - '0';
-        byte[] test = Arrays.copyOfRange(line, HEAP.length + 2, line.length);
+    private void weigh(HeapScale scale, Frame frame) throws IOException {
         try {
-            HeapScale.Weight weight = scale.weigh(test, looks);
+            HeapScale.Weight weight = scale.weigh(frame.body(), frame.kind() - Frame.WEIGH);
             send("ok", 0, "[" + weight.allocated() + "," + weight.live() + "]");
         } catch (InvocationTargetException e) {
             send("error", 0, described(e.getCause() == null ? e : e.getCause()));
@@ -233,62 +215,23 @@ final class RunSession {
             Entry.Prepared call,
             @Nullable Object result,
             StringBuilder out) {
-        if (function.answer() instanceof Signature.Answer.Prefix prefix) {
-            writePrefix(prefix.name(), function.position(prefix.name()), codec, call, result, out);
-        } else if (function.answer() instanceof Signature.Answer.Argument argument) {
-            int position = function.position(argument.name());
-            codec.write(
-                    call.operation().parameters().types().get(position),
-                    call.arguments()[position],
-                    out);
-        } else {
-            if (function.answer() instanceof Signature.Answer.Copy copy
-                    && function.answerType() instanceof Type.Linked linked) {
-                Object original = call.arguments()[function.position(copy.name())];
-                codec.requireApart(linked, original, result);
-            }
+        Signature.Answer answer = function.answer();
+        Optional<String> argument =
+                answer instanceof Signature.Answer.Copy copy
+                        ? Optional.of(copy.name())
+                        : answer.argument();
+        if (argument.isEmpty()) {
             codec.write(function.answerType(), result, out);
+            return;
         }
-    }
-
-    /// What the function has to copy; empty if it copies nothing.
-    private static String original(Signature.Function function, Codec codec, Entry.Prepared call) {
-        var text = new StringBuilder();
-        if (function.answer() instanceof Signature.Answer.Copy copy) {
-            int position = function.position(copy.name());
-            codec.write(function.answerType(), call.arguments()[position], text);
+        Object changed = call.arguments()[function.position(argument.get())];
+        if (answer instanceof Signature.Answer.Argument) {
+            codec.write(function.answerType(), changed, out);
+        } else {
+            codec.write(function.method().result(), result, out.append('['));
+            codec.write(function.answerType(), changed, out.append(','));
+            out.append(']');
         }
-        return text.toString();
-    }
-
-    private static void writePrefix(
-            String name,
-            int position,
-            Codec codec,
-            Entry.Prepared call,
-            @Nullable Object result,
-            StringBuilder out) {
-        Object array = call.arguments()[position];
-        int length =
-                array == null
-                        ? 0
-                        : array instanceof List<?> list ? list.size() : Array.getLength(array);
-        long wanted = result instanceof Number number ? number.longValue() : -1;
-        if (array == null || wanted < 0 || wanted > length) {
-            throw new WrongShape(
-                    "it returned " + result + ", but " + name + " has " + length + " elements");
-        }
-        Type element =
-                ((Type.ArrayOf) call.operation().parameters().types().get(position)).element();
-        out.append('[');
-        for (int i = 0; i < wanted; i++) {
-            out.append(i == 0 ? "" : ",");
-            codec.write(
-                    element,
-                    array instanceof List<?> list ? list.get(i) : Array.get(array, i),
-                    out);
-        }
-        out.append(']');
     }
 
     private static void writeResults(

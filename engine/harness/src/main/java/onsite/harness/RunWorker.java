@@ -2,6 +2,7 @@ package onsite.harness;
 
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -91,8 +92,15 @@ public final class RunWorker {
                         .append('\n');
             }
         }
-        script.append("[[3,1,2],\"a\\nb\",[1,2],[1,2]]\n[[],\"\",[],[]]\n");
-        var input = new ByteArrayInputStream(script.toString().getBytes(StandardCharsets.UTF_8));
+        var bytes = new ByteArrayOutputStream();
+        bytes.write(script.toString().getBytes(StandardCharsets.UTF_8));
+        int[] usual = {8, 3, 1, 2, 8, 5, 7, 4, 6, 1, 'a', 2, 1, 2, 2, 1, 2, 2, 1, -1};
+        for (int[] words : List.of(usual, new int[5])) { // the second one has only empty arguments
+            byte[] test = new byte[Integer.BYTES * words.length];
+            Frame.littleEndian(test).asIntBuffer().put(words);
+            new Frame(Frame.TEST, test).writeTo(bytes);
+        }
+        var input = new ByteArrayInputStream(bytes.toByteArray());
         var nowhere = new MarkedPrints(OutputStream.nullOutputStream());
         new RunSession(new Lines(input), OutputStream.nullOutputStream(), nowhere).run();
     }

@@ -77,9 +77,8 @@ final class HeapWeighing implements AutoCloseable {
     }
 
     private Optional<Weighed> weigh(TestCase test, int looks) throws InterruptedException {
-        List<RunLog.Outcome> outcomes =
-                conversation.ask(List.of("heap " + looks + " " + test.input()));
-        if (outcomes.size() == 1 && outcomes.getFirst() instanceof RunLog.Answered answered) {
+        if (conversation.weigh(test.input(), looks).orElse(null)
+                instanceof RunLog.Answered answered) {
             Matcher weight = WEIGHT.matcher(answered.json());
             if (weight.matches()) {
                 return Optional.of(

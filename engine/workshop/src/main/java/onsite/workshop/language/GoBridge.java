@@ -22,7 +22,7 @@ import onsite.workshop.language.GoDeclarations.Function;
 /// lower-case functions. Its names are ones that nobody chooses by accident.
 final class GoBridge {
     private static final String HARNESS = GoForms.HARNESS;
-    private static final String TEST = "func(t *" + HARNESS + ".Test) {\n";
+    private static final String TEST = "func(t *" + HARNESS + ".Test) {";
 
     private final GoCallees callees;
     private final StringBuilder out = new StringBuilder();
@@ -40,6 +40,10 @@ final class GoBridge {
         String head = "package main\n\nimport " + HARNESS + " \"onsite/harness\"\n";
         var bridge = new GoBridge(declared);
         bridge.out.append(head);
+        if (signature instanceof Signature.Function(var _, Signature.Answer.RoundTrip(var back))
+                && !isRaw(back)) {
+            bridge.line("import onsiteJson \"encoding/json\"");
+        }
         for (Type.Linked node : Type.Linked.values()) {
             String name = SnakeCase.of(node.toString());
             boolean isAsked = SignatureTypes.linked(signature).contains(node);
@@ -48,29 +52,61 @@ final class GoBridge {
                 files.put("onsite_" + name + ".go", "package main\n" + declaration(node, declared));
             }
             if (isAsked) {
-                bridge.out.append(resource(name + "_codec.go.txt"));
+                bridge.fields(node);
             }
         }
-        bridge.out.append("\nfunc OnsiteMain() {\n\t").append(HARNESS);
+        bridge.line("func OnsiteMain() {");
         switch (signature) {
             case Signature.Function(var method, Signature.Answer.RoundTrip(var back)) -> {
-                bridge.out.append(".ServeRoundTrip(").append(TEST);
+                bridge.line(HARNESS + ".ServeRoundTrip(" + TEST);
                 bridge.first(method, back);
-                bridge.out.append("\t}, ").append(TEST);
+                bridge.line("}, " + TEST);
                 bridge.second(back);
             }
             case Signature.Function function -> {
-                bridge.out.append(".Serve(").append(TEST);
+                bridge.line(HARNESS + ".Serve(" + TEST);
                 bridge.function(function);
             }
             case Signature.ClassOf type -> {
-                bridge.out.append(".Serve(").append(TEST);
+                bridge.line(HARNESS + ".Serve(" + TEST);
                 bridge.life(type);
             }
         }
-        bridge.out.append("\t})\n}\n\nfunc main() { OnsiteMain() }\n");
+        bridge.line("})\n}\n\nfunc main() { OnsiteMain() }");
         files.put("onsite_bridge.go", bridge.out.toString());
         return files;
+    }
+
+    private void line(String code) {
+        out.append(code).append('\n');
+    }
+
+    /// Tells the harness where a node keeps its value and its links.
+    private void fields(Type.Linked node) {
+        String link = "func(n *NODE) **NODE { return &n.%s }";
+        String links =
+                switch (node) {
+                    case LIST_NODE -> link.formatted("Next");
+                    case TREE_NODE -> link.formatted("Left") + ", " + link.formatted("Right");
+                    case RANDOM_NODE -> link.formatted("Next") + ", " + link.formatted("Random");
+                    case GRAPH_NODE -> "";
+                };
+        line(
+                """
+                var onsiteNODE = &%s.Nodes[NODE]{
+                    Kind: "NODE",
+                    Value: func(n *NODE) *int { return &n.Val },
+                    Links: []func(*NODE) **NODE{%s},
+                    Neighbors: %s,
+                }
+                """
+                        .formatted(
+                                HARNESS,
+                                links,
+                                links.isEmpty()
+                                        ? "func(n *NODE) *[]*NODE { return &n.Neighbors }"
+                                        : "nil")
+                        .replace("NODE", node.toString()));
     }
 
     /// The type under our name, and under the usual one if the submission uses that.
@@ -98,42 +134,53 @@ final class GoBridge {
                 .orElse(GoForms.name(asked));
     }
 
-    /// Reads each argument into a variable that is called by a letter and its position.
-    private void read(String letter, List<Parameter> parameters, Optional<Function> callee) {
+    /// Reads a column for each parameter, into variables that are named by a prefix and a position.
+    ///
+    /// @param count Go code for the number of calls
+    private void read(
+            String prefix, List<Parameter> parameters, Optional<Function> callee, String count) {
         for (int i = 0; i < parameters.size(); i++) {
-            out.append(i == 0 ? "" : "\t\tt.In.Expect(\",\")\n");
-            out.append("\t\t").append(letter).append(i).append(" := ");
-            out.append(GoForms.reader(parameters.get(i).type(), declared(callee, parameters, i)))
-                    .append("(t.In)\n");
+            String reader =
+                    GoForms.reader(parameters.get(i).type(), declared(callee, parameters, i));
+            line(prefix + i + " := " + reader + "(t.In, " + count + ")");
         }
+    }
+
+    /// Reads the arguments, and times the call.
+    private void readAndCall(Signature.Method method) {
+        read("a", method.parameters(), callees.function(method), "1");
+        timed(method, arguments("a", method.parameters().size(), "0"));
+    }
+
+    private void timed(Signature.Method method, String arguments) {
+        line("t.Start()");
+        line((method.result() == Type.Nothing.VOID ? "" : "result := ") + call(method, arguments));
+        line("t.Stop()");
     }
 
     /// Passes on what the first method of a round trip returns.
     private void first(Signature.Method method, Signature.Method back) {
-        out.append("\t\tt.In.Expect(\"[\")\n");
-        read("a", method.parameters(), callees.function(method));
-        out.append("\t\tt.Start()\n\t\tresult := ")
-                .append(call(method, names("a", method.parameters().size())))
-                .append("\n\t\tt.Stop()\n");
-        if (isRaw(back)) {
-            out.append("\t\tt.Out = ").append(HARNESS).append(".WriteRaw(t.Out, string(result))\n");
-        } else {
-            write(callees.function(method), method.result(), "result");
-        }
+        readAndCall(method);
+        line(
+                isRaw(back)
+                        ? "t.Out = []byte(string(result))"
+                        : "if out, err := onsiteJson.Marshal(result); err == nil { t.Out = out } else { panic(err) }");
     }
 
     private void second(Signature.Method back) {
         Optional<Function> callee = callees.function(back);
+        String declared = declared(callee, back.parameters(), 0);
+        String type =
+                declared.isEmpty() ? GoForms.name(back.parameters().getFirst().type()) : declared;
         if (isRaw(back)) {
-            String type = declared(callee, back.parameters(), 0);
-            out.append("\t\ta0 := ").append(type.isEmpty() ? "string" : type);
-            out.append('(').append(HARNESS).append(".ReadRaw(t.In))\n");
+            line("a0 := " + type + "(t.In.Rest())");
         } else {
-            read("a", back.parameters(), callee);
+            line("var a0 " + type);
+            line(
+                    "if err := onsiteJson.Unmarshal([]byte(t.In.Rest()), &a0); err != nil { panic(err) }");
         }
-        out.append("\t\tt.Start()\n\t\tresult := ").append(call(back, "a0"));
-        out.append("\n\t\tt.Stop()\n");
-        write(callee, back.result(), "result");
+        timed(back, "a0");
+        writeResult(back);
     }
 
     /// A string in Go may hold any bytes, which JSON can't carry.
@@ -141,76 +188,44 @@ final class GoBridge {
         return back.parameters().getFirst().type() == Type.Scalar.STRING;
     }
 
-    /// Code that writes what the function has to copy, if it copies anything.
-    private static Optional<String> original(
-            Signature.Function function, Optional<Function> callee) {
-        if (!(function.answer() instanceof Signature.Answer.Copy(String name))) {
-            return Optional.empty();
+    private void function(Signature.Function function) {
+        Signature.Method method = function.method();
+        if (function.answer() instanceof Signature.Answer.Copy) {
+            line("onsite" + function.answerType() + ".RememberGiven()");
         }
-        int position = function.position(name);
-        List<Parameter> parameters = function.method().parameters();
-        String writer =
-                GoForms.writer(
-                        parameters.get(position).type(), declared(callee, parameters, position));
-        return Optional.of(writer + "(nil, a" + position + ")");
+        readAndCall(method);
+        switch (function.answer()) {
+            case Signature.Answer.Returned _ -> writeResult(method);
+            case Signature.Answer.RoundTrip _ ->
+                    throw new IllegalArgumentException("two processes answer a round trip");
+            case Signature.Answer.Copy(String name) -> writeBoth(function, name);
+            case Signature.Answer.Prefix(String name) -> writeBoth(function, name);
+            case Signature.Answer.Argument(String name) -> {
+                line(method.result() == Type.Nothing.VOID ? "" : "_ = result");
+                writeArgument(function, name);
+            }
+        }
     }
 
-    private void function(Signature.Function function) {
+    private void writeBoth(Signature.Function function, String argument) {
+        write('[');
+        writeResult(function.method());
+        write(',');
+        writeArgument(function, argument);
+        write(']');
+    }
+
+    private void writeResult(Signature.Method method) {
+        write(method.result(), returned(callees.function(method), method.result()), "result");
+    }
+
+    private void writeArgument(Signature.Function function, String name) {
+        int position = function.position(name);
         List<Parameter> parameters = function.method().parameters();
-        Optional<Function> callee = callees.function(function.method());
-        out.append("\t\tt.In.Expect(\"[\")\n");
-        read("a", parameters, callee);
-        String call = call(function.method(), names("a", parameters.size()));
-        boolean returns = function.method().result() != Type.Nothing.VOID;
-        Optional<String> original = original(function, callee);
-        original.ifPresent(json -> out.append("\t\tonsiteOriginal := ").append(json).append('\n'));
-        out.append("\t\tt.Start()\n\t\t").append(returns ? "result := " : "").append(call);
-        out.append("\n\t\tt.Stop()\n");
-        switch (function.answer()) {
-            case Signature.Answer.Returned returned ->
-                    write(callee, function.method().result(), "result");
-            case Signature.Answer.RoundTrip trip ->
-                    throw new IllegalArgumentException("two processes answer a round trip");
-            case Signature.Answer.Copy(String name) -> {
-                out.append("\t\t")
-                        .append(HARNESS)
-                        .append(".RequireApart(a")
-                        .append(function.position(name))
-                        .append(", result, onsiteLinksOf")
-                        .append(function.answerType())
-                        .append(")\n");
-                write(callee, function.method().result(), "result");
-                out.append("\t\t").append(HARNESS).append(".RequireUnchanged(onsiteOriginal, ");
-                out.append(original.orElseThrow()).append(")\n");
-            }
-            case Signature.Answer.Argument(String name) -> {
-                int position = function.position(name);
-                out.append(returns ? "\t\t_ = result\n" : "");
-                out.append("\t\tt.Out = ")
-                        .append(
-                                GoForms.writer(
-                                        parameters.get(position).type(),
-                                        declared(callee, parameters, position)));
-                out.append("(t.Out, a").append(position).append(")\n");
-            }
-            case Signature.Answer.Prefix(String name) -> {
-                int position = function.position(name);
-                Type element = ((Type.ArrayOf) parameters.get(position).type()).element();
-                out.append("\t\tt.Out = ")
-                        .append(HARNESS)
-                        .append(".WritePrefix(t.Out, \"")
-                        .append(name);
-                out.append("\", a")
-                        .append(position)
-                        .append(", int(result), ")
-                        .append(
-                                GoForms.writer(
-                                        element,
-                                        declared(callee, parameters, position)
-                                                .replaceFirst("^\\[]", "")))
-                        .append(")\n");
-            }
-        }
+        write(
+                parameters.get(position).type(),
+                declared(callees.function(function.method()), parameters, position),
+                "a" + position + "[0]");
     }
 
     /// A call of a function, or of a method on a new value of its type.
@@ -224,85 +239,110 @@ final class GoBridge {
         return receiver + callee.map(Function::name).orElse(asked.name()) + "(" + arguments + ")";
     }
 
-    private void write(Optional<Function> callee, Type type, String value) {
-        out.append("\t\tt.Out = ")
-                .append(GoForms.writer(type, returned(callee, type)))
-                .append("(t.Out, ")
-                .append(value)
-                .append(")\n");
+    private void write(Type type, String declared, String value) {
+        line("t.Out = " + GoForms.writer(type, declared) + "(t.Out, " + value + ")");
     }
 
-    /// Calls are decoded into closures first, so that only the calls themselves are timed.
+    private void write(char punctuation) {
+        line("t.Out = append(t.Out, '" + punctuation + "')");
+    }
+
+    /// Method `m` has its arguments in `bm_0`, `bm_1` and so on, and its results in `rm`. `im`
+    /// counts its calls. Only the calls are timed.
     private void life(Signature.ClassOf type) {
         String name = callees.type(type).orElse(type.name());
         Optional<Function> constructor = callees.constructor(name);
-        out.append("\t\tt.In.Expect(\"[[\")\n");
-        read("a", type.constructor(), constructor);
-        out.append("\t\tt.In.Expect(\"]\")\n\t\tvar target *").append(name).append('\n');
-        out.append("\t\tvar calls []func()\n\t\tvar results []func()\n");
-        out.append("\t\tfor !t.In.Skip(\"]\") {\n\t\t\tt.In.Expect(\",[\")\n");
-        out.append("\t\t\tswitch ").append(HARNESS).append(".ReadString(t.In) {\n");
-        for (Signature.Method method : type.methods()) {
-            out.append("\t\t\tcase \"").append(method.name()).append("\":\n");
-            List<Parameter> parameters = method.parameters();
+        List<Signature.Method> methods = type.methods();
+        read("a", type.constructor(), constructor, "1");
+        line("order := " + HARNESS + ".ReadInt(t.In, t.In.Count())");
+        for (int m = 0; m < methods.size(); m++) {
+            Signature.Method method = methods.get(m);
             Optional<Function> callee = callees.method(name, method);
-            out.append(parameters.isEmpty() ? "" : "\t\t\t\tt.In.Expect(\",\")\n");
-            read("b", parameters, callee);
-            String call =
-                    "target."
-                            + callee.map(Function::name).orElse(GoForms.capitalized(method.name()))
-                            + "("
-                            + names("b", parameters.size())
-                            + ")";
-            if (method.result() == Type.Nothing.VOID) {
-                out.append("\t\t\t\tcalls = append(calls, func() { ").append(call).append(" })\n");
-                out.append(
-                        "\t\t\t\tresults = append(results, func() { t.Out = append(t.Out, \"null\"...) })\n");
-            } else {
-                answer(method.result(), returned(callee, method.result()), call);
+            line("n" + m + ", i" + m + " := t.In.Count(), 0; _, _ = n" + m + ", i" + m);
+            read("b" + m + "_", method.parameters(), callee, "n" + m);
+            if (method.result() != Type.Nothing.VOID) {
+                String kept = isKept(method) ? returned(callee, method.result()) : "[]byte";
+                line("r%1$s := make([]%2$s, n%1$s)".formatted(m, kept));
             }
         }
         boolean isValue =
                 constructor.filter(found -> found.results().equals(List.of(name))).isPresent();
-        out.append("\t\t\t}\n\t\t\tt.In.Expect(\"]\")\n\t\t}\n\t\tt.Start()\n");
-        out.append(isValue ? "\t\tmade := " : "\t\ttarget = ")
-                .append(constructor.map(Function::name).orElse("New" + name))
-                .append('(')
-                .append(names("a", type.constructor().size()))
-                .append(")\n")
-                .append(isValue ? "\t\ttarget = &made\n" : "");
-        out.append("\t\tfor _, call := range calls {\n\t\t\tcall()\n\t\t}\n\t\tt.Stop()\n");
-        out.append(
-                "\t\tt.Out = append(t.Out, '[')\n\t\tfor i, result := range results {\n\t\t\tif i > 0 {\n");
-        out.append(
-                "\t\t\t\tt.Out = append(t.Out, ',')\n\t\t\t}\n\t\t\tresult()\n\t\t}\n\t\tt.Out = append(t.Out, ']')\n");
-    }
-
-    /// Writes numbers and strings when all calls are done. A list may belong to the submission, and
-    /// later calls may change it, so it is written when it is returned.
-    ///
-    /// @param declared how the submission declares the result
-    private void answer(Type type, String declared, String call) {
-        boolean kept = type instanceof Type.Scalar;
-        out.append("\t\t\t\tvar result ").append(declared).append('\n');
-        out.append(kept ? "" : "\t\t\t\tvar written []byte\n");
-        out.append("\t\t\t\tcalls = append(calls, func() { result = ").append(call);
-        if (kept) {
-            out.append(" })\n\t\t\t\tresults = append(results, func() { t.Out = ")
-                    .append(GoForms.writer(type, declared))
-                    .append("(t.Out, result) })\n");
-            return;
+        String made =
+                constructor.map(Function::name).orElse("New" + name)
+                        + "("
+                        + arguments("a", type.constructor().size(), "0")
+                        + ")";
+        line("var target *" + name);
+        line("t.Start()");
+        line(isValue ? "made := " + made + "; target = &made" : "target = " + made);
+        line("for _, method := range order {\nswitch method {");
+        for (int m = 0; m < methods.size(); m++) {
+            line("case " + m + ":");
+            callMethod(m, methods.get(m), callees.method(name, methods.get(m)));
+            line("i" + m + "++");
         }
-        out.append("; written = t.Written(func(o []byte) []byte { return ")
-                .append(GoForms.writer(type, declared))
-                .append("(o, result) }) })\n");
-        out.append(
-                "\t\t\t\tresults = append(results, func() { t.Out = append(t.Out, written...) })\n");
+        line("}\n}\nt.Stop()");
+        writeResults(name, methods);
     }
 
-    private static String names(String letter, int count) {
+    /// Numbers and strings are written when all calls are done. A list may belong to the
+    /// submission, and later calls may change it, so it's written when it's returned.
+    private static boolean isKept(Signature.Method method) {
+        return method.result() instanceof Type.Scalar;
+    }
+
+    private void callMethod(int m, Signature.Method method, Optional<Function> callee) {
+        String call =
+                "target.%s(%s)"
+                        .formatted(
+                                callee.map(Function::name)
+                                        .orElse(GoForms.capitalized(method.name())),
+                                arguments("b" + m + "_", method.parameters().size(), "i" + m));
+        if (method.result() == Type.Nothing.VOID) {
+            line(call);
+        } else if (isKept(method)) {
+            line("r%1$s[i%1$s] = %2$s".formatted(m, call));
+        } else {
+            line("result := " + call);
+            line(
+                    "r%1$s[i%1$s] = t.Written(func(o []byte) []byte { return %2$s(o, result) })"
+                            .formatted(
+                                    m,
+                                    GoForms.writer(
+                                            method.result(), returned(callee, method.result()))));
+        }
+    }
+
+    private void writeResults(String name, List<Signature.Method> methods) {
+        write('[');
+        line("for call, method := range order {\nif call > 0 {");
+        write(',');
+        line("}\nswitch method {");
+        for (int m = 0; m < methods.size(); m++) {
+            Signature.Method method = methods.get(m);
+            line("case " + m + ":");
+            if (method.result() == Type.Nothing.VOID) {
+                line("t.Out = append(t.Out, \"null\"...)");
+                continue;
+            }
+            if (isKept(method)) {
+                write(
+                        method.result(),
+                        returned(callees.method(name, method), method.result()),
+                        "r" + m + "[0]");
+            } else {
+                line("t.Out = append(t.Out, r" + m + "[0]...)");
+            }
+            line("r%1$s = r%1$s[1:]".formatted(m));
+        }
+        line("}\n}");
+        write(']');
+    }
+
+    /// Such as `a0[i], a1[i]`.
+    private static String arguments(String prefix, int count, String index) {
         return IntStream.range(0, count)
-                .mapToObj(i -> letter + i)
+                .mapToObj(i -> prefix + i + "[" + index + "]")
                 .collect(Collectors.joining(", "));
     }
 

@@ -12,8 +12,9 @@ final class GoForms {
 
     private static final Map<Type.Scalar, Map<String, String>> SCALARS =
             Map.of(
-                    Type.Scalar.INT, Map.of("int", "Int", "int64", "Int64", "uint32", "Uint32"),
-                    Type.Scalar.LONG, Map.of("int", "Int", "int64", "Int64"),
+                    Type.Scalar.INT,
+                            Map.of("int", "Int", "int64", "IntAsInt64", "uint32", "Uint32"),
+                    Type.Scalar.LONG, Map.of("int", "LongAsInt", "int64", "Int64"),
                     Type.Scalar.DOUBLE, Map.of("float64", "Float64"),
                     Type.Scalar.BOOLEAN, Map.of("bool", "Bool"),
                     Type.Scalar.STRING, Map.of("string", "String", "[]byte", "Bytes"));
@@ -25,8 +26,8 @@ final class GoForms {
         return codec("Read", type, declared).isPresent();
     }
 
-    /// The function that reads the declared type. If there is none, the one for the signature's
-    /// type, so that the compiler reports the difference.
+    /// The function that reads a column of the declared type. If there is none, the one for the
+    /// signature's type, so that the compiler reports the difference.
     static String reader(Type type, String declared) {
         return codec("Read", type, declared)
                 .orElseGet(() -> codec("Read", type, name(type)).orElseThrow());
@@ -45,7 +46,7 @@ final class GoForms {
             case Type.ArrayOf(Type element) -> slice(verb, element, declared);
             case Type.ListOf(Type element) -> slice(verb, element, declared);
             case Type.Linked linked ->
-                    Optional.of("onsite" + verb + linked)
+                    Optional.of("onsite" + linked + "." + verb)
                             .filter(_ ->
                                     declared.equals(name(type))
                                             || declared.equals("*" + linked.knownAs()));

@@ -100,7 +100,7 @@ public final class GoSupport implements LanguageSupport {
         files.putAll(GoBridge.files(signature, declared));
         ConfinedCompiler.Outcome outcome = compiler.compile(found.call(files));
         return outcome.folder().isPresent()
-                ? new Compilation.Done<>(new Binary(outcome.folder().get()))
+                ? new Compilation.Done<>(new Binary(outcome.folder().get(), signature))
                 : new Compilation.Rejected<>(
                         GoMessages.of(outcome, () -> GoMisfits.of(signature, declared)));
     }
@@ -115,9 +115,16 @@ public final class GoSupport implements LanguageSupport {
 
     private final class Binary implements Program {
         private final Path folder;
+        private final Signature signature;
 
-        Binary(Path folder) {
+        Binary(Path folder, Signature signature) {
             this.folder = folder;
+            this.signature = signature;
+        }
+
+        @Override
+        public Signature signature() {
+            return signature;
         }
 
         @Override

@@ -28,13 +28,18 @@ public final class JavaProgram implements Program {
     }
 
     @Override
+    public Signature signature() {
+        return signature;
+    }
+
+    @Override
     public String header(String nonce) {
         return nonce + "\n" + SignatureLines.of(signature) + lines(classes);
     }
 
-    /// The lines that put this program in the place of another one of the same signature.
-    public String succession() {
-        return "program\n" + lines(classes);
+    /// The lines that follow [onsite.harness.Frame#PROGRAM].
+    public String classLines() {
+        return lines(classes);
     }
 
     /// Classes as the workers read them.

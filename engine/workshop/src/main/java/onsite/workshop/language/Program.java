@@ -2,6 +2,7 @@ package onsite.workshop.language;
 
 import java.io.IOException;
 import onsite.exercise.Limits;
+import onsite.exercise.Signature;
 import onsite.workshop.sandbox.SandboxedProcess;
 
 /// A submission that is ready to run, any number of times, each time in a fresh process.
@@ -10,6 +11,9 @@ public interface Program extends AutoCloseable {
     /// A process that waits for its [#header]. It was started beforehand where the language gains
     /// by that.
     SandboxedProcess start(Limits limits) throws IOException, InterruptedException;
+
+    /// What it was compiled for.
+    Signature signature();
 
     /// The lines that come before the tests, each ended by a newline.
     String header(String nonce);

@@ -45,9 +45,10 @@ public final class PythonSupport implements LanguageSupport {
     private final Path harness;
 
     /// @param mounts the host's files that the interpreter needs
-    private record Installation(Toolchain toolchain, List<Mount> mounts) {
+    /// @param harness as bytecode, if it could be compiled
+    private record Installation(Toolchain toolchain, List<Mount> mounts, Path harness) {
         static final Installation MISSING =
-                new Installation(Toolchain.missing(Language.PYTHON, ADVICE), List.of());
+                new Installation(Toolchain.missing(Language.PYTHON, ADVICE), List.of(), Path.of(""));
     }
 
     /// @param warm how many interpreters wait for submissions; 0 starts each one on demand
@@ -101,10 +102,30 @@ public final class PythonSupport implements LanguageSupport {
         mounts.add(Mount.same(interpreter));
         mounts.add(Mount.same(library));
         mounts.addAll(libraries.mounts(binaries));
-        mounts.add(Mount.same(harness));
+        Path compiled = compiledHarness(interpreter, answer.get().get(0));
+        mounts.add(Mount.same(compiled));
         return new Installation(
                 Toolchain.found(Language.PYTHON, answer.get().get(0), interpreter),
-                List.copyOf(mounts));
+                List.copyOf(mounts),
+                compiled);
+    }
+
+    /// Compiling the harness would take a third of every interpreter's start.
+    private Path compiledHarness(Path interpreter, String version) {
+        Path bytecode = harness.resolveSibling(version + "-harness.pyc");
+        if (!Files.exists(bytecode)) {
+            var _ =
+                    Programs.outputOf(
+                            List.of(
+                                    interpreter.toString(),
+                                    "-I",
+                                    "-S",
+                                    "-c",
+                                    "import sys,py_compile;py_compile.compile(*sys.argv[1:],'harness.py')",
+                                    harness.toString(),
+                                    bytecode.toString()));
+        }
+        return bytecode.toFile().setReadable(true, false) ? bytecode : harness;
     }
 
     private static boolean isRecent(String version) {
@@ -122,7 +143,7 @@ public final class PythonSupport implements LanguageSupport {
                         "-B",
                         "-X",
                         "utf8",
-                        harness.toString(),
+                        installation.get().harness().toString(),
                         Long.toString(limits.memoryBytes()));
         return sandbox.start(
                 new Confinement(
@@ -186,6 +207,11 @@ public final class PythonSupport implements LanguageSupport {
         @Override
         public SandboxedProcess start(Limits limits) throws IOException, InterruptedException {
             return pool.take(limits);
+        }
+
+        @Override
+        public Signature signature() {
+            return signature;
         }
 
         @Override

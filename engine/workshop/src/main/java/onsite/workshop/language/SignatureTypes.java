@@ -8,7 +8,7 @@ import onsite.exercise.Signature;
 import onsite.exercise.Type;
 
 /// Which types a signature speaks of.
-final class SignatureTypes {
+public final class SignatureTypes {
     private SignatureTypes() {}
 
     static Stream<Type> all(Signature signature) {
@@ -27,7 +27,7 @@ final class SignatureTypes {
                 method.parameters().stream().map(Parameter::type), Stream.of(method.result()));
     }
 
-    static Set<Type.Linked> linked(Signature signature) {
+    public static Set<Type.Linked> linked(Signature signature) {
         Set<Type.Linked> found = EnumSet.noneOf(Type.Linked.class);
         all(signature).forEach(type -> collect(type, found));
         return found;

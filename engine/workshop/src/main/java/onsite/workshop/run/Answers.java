@@ -8,6 +8,9 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import onsite.exercise.Signature;
+import onsite.workshop.wire.AnswerDecoder;
+import onsite.workshop.wire.WrongShapeException;
 
 /// Reads the lines of the answer channel that carry the nonce; others were forged or printed and
 /// count for nothing.
@@ -17,12 +20,16 @@ final class Answers {
     private final String prefix;
     private final Watch watch;
     private final Runner.Listener listener;
-    private int total;
+    private final List<Decoder> expected = new ArrayList<>();
     private boolean hurries;
     private final AnswerLines lines;
     private final List<RunLog.Outcome> outcomes = new ArrayList<>();
     private Optional<RunLog.Unloadable> unloadable = Optional.empty();
     private Optional<RunLog.Unloadable> doubt = Optional.empty();
+
+    private interface Decoder {
+        String decode(String payload) throws WrongShapeException;
+    }
 
     Answers(
             String nonce,
@@ -49,9 +56,15 @@ final class Answers {
         return doubt;
     }
 
-    /// As many answers are waited for, all together.
-    void expect(int answers) {
-        total = answers;
+    /// Waits for the answers to these inputs, too.
+    void expect(Signature signature, List<String> inputs) {
+        var decoder = new AnswerDecoder(signature);
+        inputs.forEach(input -> expected.add(payload -> decoder.decode(input, payload)));
+    }
+
+    /// Waits for one weight, too.
+    void expectWeight() {
+        expected.add(payload -> payload);
     }
 
     /// Once a test has thrown an error, the rest of the run is kept short.
@@ -63,21 +76,23 @@ final class Answers {
     ///
     /// @return whether every test was answered
     boolean readToEnd() {
-        return read(false) && outcomes.size() == total;
+        return read(false) && outcomes.size() == expected.size();
     }
 
     /// Reads until as many answers are there as were expected.
     ///
     /// @return false if the process ended before
     boolean readExpected() {
-        return outcomes.size() >= total || (read(true) && outcomes.size() >= total);
+        return outcomes.size() >= expected.size()
+                || (read(true) && outcomes.size() >= expected.size());
     }
 
     private boolean read(boolean onlyExpected) {
         try {
             for (var line = lines.next(); line.isPresent(); line = lines.next()) {
                 if (line.get().startsWith(prefix)
-                        && (take(line.get()) || (onlyExpected && outcomes.size() >= total))) {
+                        && (take(line.get())
+                                || (onlyExpected && outcomes.size() >= expected.size()))) {
                     return true;
                 }
             }
@@ -99,7 +114,8 @@ final class Answers {
         long cpuMicros = micros(parts[1]);
         switch (parts[0]) {
             case "ok" -> {
-                return isEnoughWith(new RunLog.Answered(payload, cpuMicros));
+                return outcomes.size() < expected.size()
+                        && isEnoughWith(answered(payload, cpuMicros));
             }
             case "wrong" -> {
                 return isEnoughWith(new RunLog.Misshapen(payload, cpuMicros));
@@ -128,6 +144,14 @@ final class Answers {
         return unloadable.isPresent();
     }
 
+    private RunLog.Outcome answered(String payload, long cpuMicros) {
+        try {
+            return new RunLog.Answered(expected.get(outcomes.size()).decode(payload), cpuMicros);
+        } catch (WrongShapeException e) {
+            return new RunLog.Misshapen(String.valueOf(e.getMessage()), cpuMicros);
+        }
+    }
+
     private static RunLog.Unloadable misfit(String changes) {
         return new RunLog.Unloadable(RunLog.Unloadable.Kind.ENTRY, changes, "", 0, 0);
     }
@@ -144,10 +168,10 @@ final class Answers {
     ///
     /// @return whether nothing more is to come, because nobody wants to know
     private boolean isEnoughWith(RunLog.Outcome outcome) {
-        if (outcomes.size() >= total) {
+        if (outcomes.size() >= expected.size()) {
             return false;
         }
-        var _ = watch.answered();
+        watch.answered();
         outcomes.add(outcome);
         if (hurries && outcome instanceof RunLog.Threw) {
             watch.failed();

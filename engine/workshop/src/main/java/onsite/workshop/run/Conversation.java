@@ -3,14 +3,19 @@ package onsite.workshop.run;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import onsite.exercise.Limits;
+import onsite.exercise.Signature;
+import onsite.harness.Frame;
 import onsite.workshop.language.JavaProgram;
 import onsite.workshop.language.Program;
 import onsite.workshop.sandbox.Exit;
 import onsite.workshop.sandbox.SandboxedProcess;
+import onsite.workshop.wire.InputEncoder;
 
 /// One process of a submission that is asked round after round, where a [Runner#run] would start a
 /// process for each round. Of one thread.
@@ -21,6 +26,8 @@ public final class Conversation implements AutoCloseable {
     private static final long PRINTED_BYTES_MAX = 1L << 30;
     private static final long ANSWER_BYTES_MAX = 256L << 20;
 
+    private final Signature signature;
+    private final InputEncoder encoder;
     private final SandboxedProcess process;
     private final Watch watch;
     private final Thread watching;
@@ -32,8 +39,15 @@ public final class Conversation implements AutoCloseable {
     private boolean ended;
 
     Conversation(
-            Program program, Limits limits, Duration cpuPerTest, String nonce, long memoryBytes)
+            Program program,
+            InputEncoder encoder,
+            Limits limits,
+            Duration cpuPerTest,
+            String nonce,
+            long memoryBytes)
             throws IOException, InterruptedException {
+        this.signature = program.signature();
+        this.encoder = encoder;
         process = program.start(limits);
         watch = new Watch(process, cpuPerTest, limits.wall(), memoryBytes);
         printed =
@@ -48,7 +62,7 @@ public final class Conversation implements AutoCloseable {
                 new Answers(
                         nonce, watch, process.output(), ANSWER_BYTES_MAX, (test, outcome) -> true);
         questions = new BufferedOutputStream(process.input(), 1 << 16);
-        write(program.header(nonce));
+        write(List.of(), program.header(nonce));
     }
 
     /// @return the outcomes of the first of the inputs; of all of them unless the process ended
@@ -56,13 +70,35 @@ public final class Conversation implements AutoCloseable {
         if (ended || inputs.isEmpty()) {
             return List.of();
         }
+        List<Frame> frames = inputs.stream().map(input -> frame(Frame.TEST, input)).toList();
+        answers.expect(signature, inputs);
+        return exchange(frames);
+    }
+
+    /// Runs a test to measure its memory. The answer is `[allocated,live]`, in bytes.
+    ///
+    /// @param looks how often to measure the live heap
+    /// @return empty if the process ended
+    public Optional<RunLog.Outcome> weigh(String input, int looks) throws InterruptedException {
+        if (ended) {
+            return Optional.empty();
+        }
+        Frame frame = frame(Frame.WEIGH + looks, input);
+        answers.expectWeight();
+        return exchange(List.of(frame)).stream().findFirst();
+    }
+
+    private Frame frame(int kind, String input) {
+        try {
+            return new Frame(kind, encoder.encode(signature, input));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<RunLog.Outcome> exchange(List<Frame> frames) throws InterruptedException {
         int before = asked;
-        answers.expect(asked + inputs.size());
-        Thread feeding =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("tests")
-                        .start(() -> write(String.join("\n", inputs) + "\n"));
+        Thread feeding = Thread.ofPlatform().daemon().name("tests").start(() -> write(frames, ""));
         ended = !answers.readExpected();
         if (ended) {
             process.kill();
@@ -79,12 +115,15 @@ public final class Conversation implements AutoCloseable {
     /// @param cpuPerTest of the new one
     public void replace(JavaProgram next, Duration cpuPerTest) {
         watch.restart(cpuPerTest);
-        write(next.succession());
+        write(List.of(new Frame(Frame.PROGRAM, new byte[0])), next.classLines());
     }
 
-    private void write(String text) {
+    private void write(List<Frame> frames, String lines) {
         try {
-            questions.write(text.getBytes(StandardCharsets.UTF_8));
+            for (Frame frame : frames) {
+                frame.writeTo(questions);
+            }
+            questions.write(lines.getBytes(StandardCharsets.UTF_8));
             questions.flush();
         } catch (IOException e) {
             // the process is gone, which the answers show

@@ -6,13 +6,17 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import onsite.exercise.Limits;
+import onsite.exercise.Signature;
+import onsite.harness.Frame;
 import onsite.workshop.language.Program;
 import onsite.workshop.sandbox.Exit;
 import onsite.workshop.sandbox.SandboxedProcess;
+import onsite.workshop.wire.InputEncoder;
 
 /// Runs programs. Thread-safe.
 public final class Runner {
@@ -27,6 +31,7 @@ public final class Runner {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final boolean kernelBoundsMemory;
+    private final InputEncoder encoder = new InputEncoder();
 
     /// @param kernelBoundsMemory whether control groups do; otherwise memory is watched
     public Runner(boolean kernelBoundsMemory) {
@@ -39,6 +44,19 @@ public final class Runner {
         /// @param test its place, from 0
         /// @return false to end the run, whose ending is `FAILED` then if there were more tests
         boolean goesOn(int test, RunLog.Outcome outcome);
+    }
+
+    /// Encodes inputs in advance, so that a run doesn't have to.
+    public void prepare(Signature signature, List<String> inputs) throws IOException {
+        var _ = frames(signature, inputs);
+    }
+
+    private List<Frame> frames(Signature signature, List<String> inputs) throws IOException {
+        var frames = new ArrayList<Frame>();
+        for (String input : inputs) {
+            frames.add(new Frame(Frame.TEST, encoder.encode(signature, input)));
+        }
+        return frames;
     }
 
     /// Runs a program on all inputs, until a test uses more than `cpuPerTest`, or those after one
@@ -68,6 +86,7 @@ public final class Runner {
             Listener listener)
             throws IOException, InterruptedException {
         String nonce = nonce();
+        List<Frame> frames = frames(program.signature(), inputs);
         SandboxedProcess process = program.start(limits);
         long began = System.nanoTime();
         try (process) {
@@ -94,10 +113,10 @@ public final class Runner {
                     Thread.ofPlatform()
                             .daemon()
                             .name("tests")
-                            .start(() -> feed(process.input(), program.header(nonce), inputs));
+                            .start(() -> feed(process.input(), program.header(nonce), frames));
             var answers =
                     new Answers(nonce, watch, process.output(), answerBytesMax(inputs), listener);
-            answers.expect(inputs.size());
+            answers.expect(program.signature(), inputs);
             answers.hurryAfterError();
             boolean complete = answers.readToEnd();
             long memory = process.memoryBytesMax();
@@ -138,6 +157,7 @@ public final class Runner {
             throws IOException, InterruptedException {
         return new Conversation(
                 program,
+                encoder,
                 limits,
                 cpuPerTest,
                 nonce(),
@@ -163,12 +183,11 @@ public final class Runner {
                         });
     }
 
-    private static void feed(OutputStream stream, String header, List<String> inputs) {
+    private static void feed(OutputStream stream, String header, List<Frame> frames) {
         try (var out = new BufferedOutputStream(stream, 1 << 16)) {
             out.write(header.getBytes(StandardCharsets.UTF_8));
-            for (String input : inputs) {
-                out.write(input.getBytes(StandardCharsets.UTF_8));
-                out.write('\n');
+            for (Frame frame : frames) {
+                frame.writeTo(out);
             }
         } catch (IOException e) {
             // the process ended before it had read everything, which the answers show

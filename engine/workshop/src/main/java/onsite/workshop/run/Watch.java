@@ -14,6 +14,7 @@ import onsite.workshop.sandbox.SandboxedProcess;
 /// clock.
 final class Watch {
     private static final long NAP_NANOS_MIN = 1_000_000;
+    private static final long READING_NANOS = 5_000_000;
     private static final int CORES = Runtime.getRuntime().availableProcessors();
 
     private final SandboxedProcess process;
@@ -24,6 +25,7 @@ final class Watch {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private long cpuNanosAtTest;
+    private long readAt = start;
     private long cpuNanosLast = Long.MAX_VALUE;
     private boolean over;
     private RunLog.Ending ending = RunLog.Ending.DIED;
@@ -100,16 +102,16 @@ final class Watch {
         }
     }
 
-    /// A test was answered: the next one's CPU time counts from here.
-    ///
-    /// @return CPU time since the last answer, in nanoseconds, over all threads
-    long answered() {
+    /// A test was answered: the next one's CPU time counts from here, or from a few milliseconds
+    /// earlier. Reading the CPU time takes longer than most tests.
+    void answered() {
         lock.lock();
         try {
-            long now = process.cpuNanos();
-            long used = now - cpuNanosAtTest;
-            cpuNanosAtTest = now;
-            return used;
+            long now = System.nanoTime();
+            if (now - readAt >= READING_NANOS) {
+                readAt = now;
+                cpuNanosAtTest = process.cpuNanos();
+            }
         } finally {
             lock.unlock();
         }

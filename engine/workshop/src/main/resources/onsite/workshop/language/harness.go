@@ -1,8 +1,8 @@
 // Package harness runs one Go submission inside the sandbox. It is compiled once, when the toolchain is first
 // found; what is generated for each submission only decodes arguments and encodes answers with its help.
 //
-// File descriptor 0 brings the tests, 1 takes the answers, 2 takes what the submission prints. The lines are those of
-// the Java run worker. Written for Go 1.19, the oldest that is supported.
+// File descriptor 0 brings the tests, 1 takes the answers, 2 takes what the submission prints. The Java package
+// onsite.workshop.wire describes the format. Written for Go 1.19, the oldest that is supported.
 //
 // It imports little, because every submission is linked with all of it. Importing just fmt and os would make linking
 // take half as long again.
@@ -14,13 +14,10 @@ import (
 	"strconv"
 	"syscall"
 	"unicode/utf8"
-	_ "unsafe" // for go:linkname
+	"unsafe"
 )
 
 const stackBytesMax = 200 << 20
-
-// WrongShape is an answer that has no place in its type, such as a tree with a loop.
-type WrongShape string
 
 // Test is one test on its way: its input, and the answer as it grows.
 type Test struct {
@@ -79,7 +76,7 @@ func setMaxStack(bytes int) int
 //go:linkname setGCPercent runtime/debug.setGCPercent
 func setGCPercent(percent int32) int32
 
-// Serve reads the nonce and then a test a line, until the judge has no more.
+// Serve reads the nonce and then one test after the other, until the judge has no more.
 func Serve(run func(t *Test)) { serve(run, run) }
 
 func serve(run, weighed func(t *Test)) {
@@ -89,19 +86,19 @@ func serve(run, weighed func(t *Test)) {
 	nonce := in.next()
 	left := &leftBehind{known: runtime.NumGoroutine(), naps: 200}
 	for index := 0; ; index++ {
-		line := in.next()
-		if line == "" {
+		request, test, ok := in.frame()
+		if !ok {
 			break
 		}
 		if nonce != secondNonce {
 			writeAll(2, "\x01"+nonce+" "+strconv.Itoa(index)+"\n")
 		}
-		if hasPrefix(line, "heap ") {
-			kind, payload := weigh(line[len("heap 0 "):], line[len("heap ")] != '0', weighed)
+		if request >= frameWeigh {
+			kind, payload := weigh(test, request > frameWeigh, weighed)
 			write(answers, nonce, kind, 0, payload)
 			continue
 		}
-		t := &Test{In: &Reader{text: line}}
+		t := &Test{In: &Reader{test}}
 		kind, payload := attempt(t, run)
 		left.settle()
 		write(answers, nonce, kind, t.cpu, payload)
@@ -111,6 +108,12 @@ func serve(run, weighed func(t *Test)) {
 }
 
 const secondNonce = "second"
+
+// The kinds of frames.
+const (
+	frameTest  = 0
+	frameWeigh = 1
+)
 
 // ServeRoundTrip is Serve for two functions, of which the second one gets the answer of the first. It runs in a process
 // of its own, so that they share no variables.
@@ -126,34 +129,6 @@ func ServeRoundTrip(first, second func(t *Test)) {
 		}
 		other.answer(t)
 	}, first)
-}
-
-// WriteRaw writes a string that may not be valid UTF-8, as hexadecimal digits.
-func WriteRaw(out []byte, value string) []byte {
-	const digits = "0123456789abcdef"
-	out = append(out, 'x') // an empty line would end the conversation
-	for i := 0; i < len(value); i++ {
-		out = append(out, digits[value[i]>>4], digits[value[i]&15])
-	}
-	return out
-}
-
-// ReadRaw reads the rest of a line that WriteRaw wrote.
-func ReadRaw(r *Reader) string {
-	text := r.text[r.at+1:]
-	r.at = len(r.text)
-	value := make([]byte, len(text)/2)
-	for i := range value {
-		value[i] = digit(text[2*i])<<4 | digit(text[2*i+1])
-	}
-	return string(value)
-}
-
-func digit(letter byte) byte {
-	if letter >= 'a' {
-		return letter - 'a' + 10
-	}
-	return letter - '0'
 }
 
 // process is this program, started once more.
@@ -182,7 +157,9 @@ type failure struct {
 
 // answer replaces the answer of a test by what the second process makes of it.
 func (p *process) answer(t *Test) {
-	if !writeAll(p.questions, string(t.Out)+"\n") {
+	size := len(t.Out)
+	head := []byte{frameTest, 0, 0, 0, byte(size), byte(size >> 8), byte(size >> 16), byte(size >> 24)}
+	if !writeBytes(p.questions, append(head, t.Out...)) {
 		syscall.Exit(2)
 	}
 	line := p.answers.next()
@@ -238,19 +215,40 @@ type lines struct {
 
 // next returns a line without its line feed, or "" when the judge has no more.
 func (l *lines) next() string {
-	for scanned := l.at; ; {
-		for i := scanned; i < l.end; i++ {
-			if l.buffer[i] == '\n' {
-				line := string(l.buffer[l.at:i])
-				l.at = i + 1
-				return line
-			}
+	for length := 0; l.await(length + 1); length++ {
+		if l.buffer[l.at+length] == '\n' {
+			return string(l.take(length + 1)[:length])
 		}
-		copy(l.buffer, l.buffer[l.at:l.end])
-		l.at, l.end = 0, l.end-l.at
-		scanned = l.end
-		if l.end == len(l.buffer) {
-			l.buffer = append(l.buffer, make([]byte, len(l.buffer))...)
+	}
+	return ""
+}
+
+// frame returns a frame's kind and its body, which is valid until the next call.
+func (l *lines) frame() (kind int, body []byte, ok bool) {
+	if !l.await(8) {
+		return 0, nil, false
+	}
+	head := ReadInt(&Reader{l.take(8)}, 2)
+	if !l.await(head[1]) {
+		return 0, nil, false
+	}
+	return head[0], l.take(head[1]), true
+}
+
+func (l *lines) take(count int) []byte {
+	l.at += count
+	return l.buffer[l.at-count : l.at]
+}
+
+// await reads until so many bytes are in the buffer. It returns false if the channel ends first.
+func (l *lines) await(count int) bool {
+	for l.end-l.at < count {
+		unread := l.buffer[l.at:l.end]
+		if count > len(l.buffer) {
+			l.buffer = make([]byte, count+len(l.buffer))
+			l.at, l.end = 0, copy(l.buffer, unread)
+		} else if l.at > 0 {
+			l.at, l.end = 0, copy(l.buffer, unread)
 		}
 		n, err := syscall.Read(l.channel, l.buffer[l.end:])
 		if err == syscall.EINTR {
@@ -258,20 +256,25 @@ func (l *lines) next() string {
 		}
 		mustAll(err)
 		if n == 0 {
-			return ""
+			return false
 		}
 		l.end += n
 	}
+	return true
 }
 
 func write(answers int, nonce, kind string, cpu int64, payload []byte) {
-	if !writeAll(answers, nonce+" "+kind+" "+strconv.FormatInt(cpu, 10)+" "+string(payload)+"\n") {
+	head := nonce + " " + kind + " " + strconv.FormatInt(cpu, 10) + " "
+	line := append(make([]byte, 0, len(head)+len(payload)+1), head...)
+	if !writeBytes(answers, append(append(line, payload...), '\n')) {
 		syscall.Exit(1)
 	}
 }
 
-func writeAll(channel int, text string) bool {
-	for left := []byte(text); len(left) > 0; {
+func writeAll(channel int, text string) bool { return writeBytes(channel, []byte(text)) }
+
+func writeBytes(channel int, left []byte) bool {
+	for len(left) > 0 {
 		n, err := syscall.Write(channel, left)
 		if err != nil && err != syscall.EINTR {
 			return false
@@ -310,10 +313,6 @@ func attempt(t *Test, run func(t *Test)) (kind string, payload []byte) {
 		if thrown == nil {
 			return
 		}
-		if wrong, ok := thrown.(WrongShape); ok {
-			kind, payload = "wrong", []byte(wrong)
-			return
-		}
 		if elsewhere, ok := thrown.(failure); ok {
 			kind, payload = elsewhere.kind, elsewhere.payload
 			return
@@ -343,9 +342,9 @@ const (
 )
 
 // weigh runs a test, and if somebody looks at what is live, once more.
-func weigh(line string, looks bool, run func(t *Test)) (string, []byte) {
+func weigh(test []byte, looks bool, run func(t *Test)) (string, []byte) {
 	s := &scale{}
-	kind, payload := s.attempt(line, run)
+	kind, payload := s.attempt(test, run)
 	if kind == "ok" && looks {
 		before := setGCPercent(lookPercent)
 		runtime.GC()
@@ -353,23 +352,21 @@ func weigh(line string, looks bool, run func(t *Test)) (string, []byte) {
 		runtime.ReadMemStats(&stats)
 		s.base = stats.HeapAlloc
 		s.look()
-		kind, payload = s.attempt(line, run)
+		kind, payload = s.attempt(test, run)
 		setGCPercent(before)
 	}
 	if kind != "ok" {
 		return kind, payload
 	}
-	// strings are parts of the line, which is here already
-	allocated := s.allocated + uint64(len(line))
-	return kind, []byte("[" + strconv.FormatUint(allocated, 10) + "," + strconv.FormatUint(s.live, 10) + "]")
+	return kind, []byte("[" + strconv.FormatUint(s.allocated, 10) + "," + strconv.FormatUint(s.live, 10) + "]")
 }
 
-func (s *scale) attempt(line string, run func(t *Test)) (string, []byte) {
+func (s *scale) attempt(test []byte, run func(t *Test)) (string, []byte) {
 	var stats runtime.MemStats
 	runtime.ReadMemStats(&stats)
 	s.over = false
 	s.before = stats.TotalAlloc
-	return attempt(&Test{In: &Reader{text: line}, heap: s}, run)
+	return attempt(&Test{In: &Reader{test}, heap: s}, run)
 }
 
 func (s *scale) stop() {
@@ -457,168 +454,108 @@ func messageOf(thrown any) (message string) {
 	return "a value that is neither an error nor a string"
 }
 
-// Reader is a cursor over JSON text whose shape is known: the caller says what comes next.
-type Reader struct {
-	text string
-	at   int
+// Reader is the unread part of a test. The functions below read a column of count values from it.
+type Reader struct{ bytes []byte }
+
+func (r *Reader) take(size int) []byte {
+	taken := r.bytes[:size]
+	r.bytes = r.bytes[size:]
+	return taken
 }
 
-// Skip consumes the text if it comes next.
-func (r *Reader) Skip(text string) bool {
-	if hasPrefix(r.text[r.at:], text) {
-		r.at += len(text)
-		return true
+// Count reads one number.
+func (r *Reader) Count() int { return ReadInt(r, 1)[0] }
+
+// Rest reads all remaining bytes.
+func (r *Reader) Rest() string { return string(r.take(len(r.bytes))) }
+
+// ReadInt reads ints.
+func ReadInt(r *Reader, count int) []int {
+	bytes := r.take(4 * count)
+	values := make([]int, count)
+	for i := range values {
+		b := bytes[4*i : 4*i+4]
+		values[i] = int(int32(uint32(b[0]) | uint32(b[1])<<8 | uint32(b[2])<<16 | uint32(b[3])<<24))
 	}
-	return false
+	return values
 }
 
-// Expect consumes the text, which must come next.
-func (r *Reader) Expect(text string) {
-	if !r.Skip(text) {
-		panic("expected " + text + " at " + strconv.Itoa(r.at))
+// readBits copies numbers that have the same bytes in memory as in the test.
+func readBits[T any](r *Reader, count int) []T {
+	values := make([]T, count)
+	if count > 0 {
+		size := count * int(unsafe.Sizeof(values[0]))
+		copy(unsafe.Slice((*byte)(unsafe.Pointer(&values[0])), size), r.take(size))
 	}
+	return values
 }
 
-func (r *Reader) number() string {
-	from := r.at
-	for r.at < len(r.text) {
-		c := r.text[r.at]
-		if (c < '0' || c > '9') && c != '-' && c != '+' && c != '.' && c != 'e' && c != 'E' {
-			break
-		}
-		r.at++
+func converted[From, To any](values []From, convert func(From) To) []To {
+	results := make([]To, len(values))
+	for i, value := range values {
+		results[i] = convert(value)
 	}
-	return r.text[from:r.at]
+	return results
 }
 
-// ReadInt reads an int.
-func ReadInt(r *Reader) int { return int(ReadInt64(r)) }
-
-// ReadInt64 reads a long.
-func ReadInt64(r *Reader) int64 {
-	negative := r.Skip("-")
-	from := r.at
-	value := int64(0)
-	for r.at < len(r.text) && r.text[r.at] >= '0' && r.text[r.at] <= '9' {
-		value = 10*value - int64(r.text[r.at]-'0') // negative, so that the smallest fits
-		r.at++
-	}
-	if r.at == from {
-		panic("expected a number at " + strconv.Itoa(from))
-	}
-	if negative {
-		return value
-	}
-	return -value
+// ReadIntAsInt64 reads ints for a submission that expects int64.
+func ReadIntAsInt64(r *Reader, count int) []int64 {
+	return converted(ReadInt(r, count), func(value int) int64 { return int64(value) })
 }
 
-// ReadUint32 reads the 32 bits of an int.
-func ReadUint32(r *Reader) uint32 { return uint32(ReadInt64(r)) }
+// ReadUint32 reads the 32 bits of ints.
+func ReadUint32(r *Reader, count int) []uint32 { return readBits[uint32](r, count) }
 
-// ReadFloat64 reads a double; those that are no numbers are written as strings.
-func ReadFloat64(r *Reader) float64 {
-	text := ""
-	if r.at < len(r.text) && r.text[r.at] == '"' {
-		text = ReadString(r)
-	} else {
-		text = r.number()
-	}
-	value, err := strconv.ParseFloat(text, 64)
-	if err != nil {
-		panic(err)
-	}
-	return value
+// ReadInt64 reads longs.
+func ReadInt64(r *Reader, count int) []int64 { return readBits[int64](r, count) }
+
+// ReadLongAsInt reads longs for a submission that expects int.
+func ReadLongAsInt(r *Reader, count int) []int {
+	return converted(ReadInt64(r, count), func(value int64) int { return int(value) })
 }
 
-// ReadBool reads a boolean.
-func ReadBool(r *Reader) bool {
-	if r.Skip("true") {
-		return true
-	}
-	r.Expect("false")
-	return false
+// ReadFloat64 reads doubles.
+func ReadFloat64(r *Reader, count int) []float64 { return readBits[float64](r, count) }
+
+// ReadBool reads booleans.
+func ReadBool(r *Reader, count int) []bool {
+	return converted(ReadInt(r, count), func(value int) bool { return value != 0 })
 }
 
-// ReadString reads a string.
-func ReadString(r *Reader) string {
-	r.Expect(`"`)
-	end := r.at
-	for r.text[end] != '"' && r.text[end] != '\\' {
-		end++
+// ReadString reads strings.
+func ReadString(r *Reader, count int) []string {
+	lengths := ReadInt(r, count)
+	text := string(r.take((sum(lengths) + 3) / 4 * 4))
+	values := make([]string, count)
+	for i, length := range lengths {
+		values[i], text = text[:length], text[length:]
 	}
-	if r.text[end] == '"' {
-		value := r.text[r.at:end]
-		r.at = end + 1
-		return value
-	}
-	var value []byte
-	for {
-		c := r.text[r.at]
-		r.at++
-		switch {
-		case c == '"':
-			return string(value)
-		case c != '\\':
-			value = append(value, c)
-		default:
-			value = r.escaped(value)
-		}
-	}
+	return values
 }
 
-// ReadBytes reads a string for a submission that expects bytes.
-func ReadBytes(r *Reader) []byte { return []byte(ReadString(r)) }
-
-func (r *Reader) escaped(value []byte) []byte {
-	c := r.text[r.at]
-	r.at++
-	if c == 'u' {
-		code, err := strconv.ParseUint(r.text[r.at:r.at+4], 16, 32)
-		if err != nil {
-			panic(err)
-		}
-		r.at += 4
-		return utf8.AppendRune(value, rune(code))
-	}
-	switch c {
-	case 'n':
-		c = '\n'
-	case 'r':
-		c = '\r'
-	case 't':
-		c = '\t'
-	case 'b':
-		c = '\b'
-	case 'f':
-		c = '\f'
-	}
-	return append(value, c)
+// ReadBytes reads strings for a submission that expects bytes.
+func ReadBytes(r *Reader, count int) [][]byte {
+	return converted(ReadString(r, count), func(value string) []byte { return []byte(value) })
 }
 
-// ReadSlice reads an array with a reader for its elements. It is never nil.
-func ReadSlice[T any](read func(*Reader) T) func(*Reader) []T {
-	return func(r *Reader) []T {
-		values := []T{}
-		r.Expect("[")
-		for !r.Skip("]") {
-			if len(values) > 0 {
-				r.Expect(",")
-			}
-			values = append(values, read(r))
+// ReadSlice reads arrays with a reader for their elements. None is nil, and appending to one never changes another.
+func ReadSlice[T any](read func(*Reader, int) []T) func(*Reader, int) [][]T {
+	return func(r *Reader, count int) [][]T {
+		lengths := ReadInt(r, count)
+		all := read(r, sum(lengths))
+		values := make([][]T, count)
+		for i, length := range lengths {
+			values[i], all = all[:length:length], all[length:]
 		}
 		return values
 	}
 }
 
-// ReadOptional reads null or a value.
-func ReadOptional[T any](read func(*Reader) T) func(*Reader) *T {
-	return func(r *Reader) *T {
-		if r.Skip("null") {
-			return nil
-		}
-		value := read(r)
-		return &value
+func sum(lengths []int) (total int) {
+	for _, length := range lengths {
+		total += length
 	}
+	return total
 }
 
 // WriteInt appends an int.
@@ -627,8 +564,16 @@ func WriteInt(out []byte, value int) []byte { return strconv.AppendInt(out, int6
 // WriteInt64 appends a long.
 func WriteInt64(out []byte, value int64) []byte { return strconv.AppendInt(out, value, 10) }
 
+// WriteIntAsInt64 appends an int that the submission returns as int64.
+func WriteIntAsInt64(out []byte, value int64) []byte { return WriteInt64(out, value) }
+
+// WriteLongAsInt appends a long that the submission returns as int.
+func WriteLongAsInt(out []byte, value int) []byte { return WriteInt(out, value) }
+
 // WriteUint32 appends the int with these 32 bits.
-func WriteUint32(out []byte, value uint32) []byte { return strconv.AppendInt(out, int64(int32(value)), 10) }
+func WriteUint32(out []byte, value uint32) []byte {
+	return strconv.AppendInt(out, int64(int32(value)), 10)
+}
 
 // WriteFloat64 appends a double.
 func WriteFloat64(out []byte, value float64) []byte {
@@ -685,114 +630,102 @@ func WriteSlice[T any](write func([]byte, T) []byte) func([]byte, []T) []byte {
 	}
 }
 
-// WritePrefix appends as many elements as the submission returned.
-func WritePrefix[T any](out []byte, name string, values []T, returned int, write func([]byte, T) []byte) []byte {
-	if returned < 0 || returned > len(values) {
-		elements := " has " + strconv.Itoa(len(values)) + " elements"
-		panic(WrongShape("it returned " + strconv.Itoa(returned) + ", but " + name + elements))
-	}
-	return WriteSlice(write)(out, values[:returned])
+// Nodes reads and writes a submission's lists, trees or graphs.
+type Nodes[N any] struct {
+	Kind      string
+	Value     func(*N) *int
+	Links     []func(*N) **N
+	Neighbors func(*N) *[]*N // only in a graph
+	given     map[*N]bool
 }
 
-// List is a linked list on the wire.
-type List struct {
-	Values []int
-	Cycle  int
-}
+// RememberGiven has the nodes that are read from now on marked in what is written.
+func (n *Nodes[N]) RememberGiven() { n.given = map[*N]bool{} }
 
-// ReadList reads the values of a list and where its tail points back to, or -1.
-func ReadList(r *Reader) List {
-	if !r.Skip(`{"values":`) {
-		return List{ReadSlice(ReadInt)(r), -1}
-	}
-	list := List{ReadSlice(ReadInt)(r), -1}
-	if r.Skip(`,"cycle":`) {
-		list.Cycle = ReadInt(r)
-	}
-	r.Expect("}")
-	return list
-}
-
-// WriteList appends a list.
-func WriteList(out []byte, list List) []byte {
-	values := WriteSlice(WriteInt)
-	if list.Cycle < 0 {
-		return values(out, list.Values)
-	}
-	out = values(append(out, `{"values":`...), list.Values)
-	return append(WriteInt(append(out, `,"cycle":`...), list.Cycle), '}')
-}
-
-// WriteLevels appends the values of a tree level by level, without the missing children at the end.
-func WriteLevels(out []byte, levels []*int) []byte {
-	for len(levels) > 0 && levels[len(levels)-1] == nil {
-		levels = levels[:len(levels)-1]
-	}
-	return WriteSlice(func(out []byte, value *int) []byte {
-		if value == nil {
-			return append(out, "null"...)
-		}
-		return WriteInt(out, *value)
-	})(out, levels)
-}
-
-// RandomPair is a node of a list with random links on the wire: its value, and the index of another node or -1.
-type RandomPair struct {
-	Val, Random int
-}
-
-// ReadRandomList reads pairs of a value and an index or null.
-func ReadRandomList(r *Reader) []RandomPair {
-	return ReadSlice(func(r *Reader) RandomPair {
-		r.Expect("[")
-		pair := RandomPair{ReadInt(r), -1}
-		r.Expect(",")
-		if !r.Skip("null") {
-			pair.Random = ReadInt(r)
-		}
-		r.Expect("]")
-		return pair
-	})(r)
-}
-
-// WriteRandomList appends such pairs.
-func WriteRandomList(out []byte, list []RandomPair) []byte {
-	return WriteSlice(func(out []byte, pair RandomPair) []byte {
-		out = append(WriteInt(append(out, '['), pair.Val), ',')
-		if pair.Random < 0 {
-			return append(out, "null]"...)
-		}
-		return append(WriteInt(out, pair.Random), ']')
-	})(out, list)
-}
-
-// RequireApart panics if a copy contains a node of its original.
-func RequireApart[N comparable](original, copied N, links func(N) []N) {
-	originals := reached(original, links)
-	for node := range reached(copied, links) {
-		if originals[node] {
-			panic(WrongShape("the answer is no copy: it contains a node of the original"))
+// Read builds structures from their tables, and returns the first node of each.
+func (n *Nodes[N]) Read(r *Reader, count int) []*N {
+	values := readInts(r, count)
+	firsts := make([]*N, count)
+	for i, links := range readInts(r, count) {
+		nodes := make([]N, len(values[i]))
+		for j := range nodes {
+			node := &nodes[j]
+			*n.Value(node) = values[i][j]
+			for _, field := range n.Links {
+				if links[0] >= 0 {
+					*field(node) = &nodes[links[0]]
+				}
+				links = links[1:]
+			}
+			if n.Neighbors != nil {
+				for _, neighbor := range links[1 : 1+links[0]] {
+					*n.Neighbors(node) = append(*n.Neighbors(node), &nodes[neighbor])
+				}
+				links = links[1+links[0]:]
+			}
+			if n.given != nil {
+				n.given[node] = true
+			}
+			firsts[i] = &nodes[0]
 		}
 	}
+	return firsts
 }
 
-// RequireUnchanged panics if the original isn't what it was before the call.
-func RequireUnchanged(before, after []byte) {
-	if string(before) != string(after) {
-		panic(WrongShape("the original has changed, and has to stay as it was"))
+// Write appends the table of all nodes that can be reached.
+func (n *Nodes[N]) Write(out []byte, first *N) []byte {
+	if values, ok := n.list(first); ok {
+		return writeInts(out, values)
 	}
-}
-
-func reached[N comparable](start N, links func(N) []N) map[N]bool {
-	var none N
-	found := map[N]bool{}
-	for waiting := []N{start}; len(waiting) > 0; {
-		node := waiting[len(waiting)-1]
-		waiting = waiting[:len(waiting)-1]
-		if node != none && !found[node] {
-			found[node] = true
-			waiting = append(waiting, links(node)...)
+	nodes, numbers := []*N{first}, map[*N]int{nil: -1, first: 0}
+	var values, links, given []int
+	link := func(node *N) {
+		number, known := numbers[node]
+		if !known {
+			number = len(nodes)
+			numbers[node], nodes = number, append(nodes, node)
+		}
+		links = append(links, number)
+	}
+	for i := 0; i < len(nodes); i++ {
+		node := nodes[i]
+		values = append(values, *n.Value(node))
+		for _, field := range n.Links {
+			link(*field(node))
+		}
+		if n.Neighbors != nil {
+			links = append(links, len(*n.Neighbors(node)))
+			for _, neighbor := range *n.Neighbors(node) {
+				link(neighbor)
+			}
+		}
+		if n.given[node] {
+			given = append(given, i)
 		}
 	}
-	return found
+	out = writeInts(append(out, `{"`+n.Kind+`":`...), values)
+	out = writeInts(append(out, `,"links":`...), links)
+	return append(writeInts(append(out, `,"given":`...), given), '}')
 }
+
+// list returns the values if there is no need for a table. It finds a cycle as Brent's algorithm does.
+func (n *Nodes[N]) list(head *N) (values []int, ok bool) {
+	if len(n.Links) != 1 || n.given != nil {
+		return nil, head == nil
+	}
+	var known *N
+	for node := head; node != nil; node = *n.Links[0](node) {
+		if node == known {
+			return nil, false
+		}
+		if values = append(values, *n.Value(node)); len(values)&(len(values)-1) == 0 {
+			known = node
+		}
+	}
+	return values, true
+}
+
+var (
+	readInts  = ReadSlice(ReadInt)
+	writeInts = WriteSlice(WriteInt)
+)

@@ -1,17 +1,19 @@
 """Runs one Python submission inside the sandbox: started beforehand, serves one submission, dies.
 
 File descriptor 0 brings the submission and its tests, 1 takes the answers, 2 takes what the submission prints.
-The lines are those of the Java run worker; instead of classes come files: a count, then for each file its name and its
-text as a JSON string, separated by a space.
+The Java package onsite.workshop.wire describes the format. The header is that of the Java run worker, with files instead
+of classes: a count, then for each file its name and its text as a JSON string, separated by a space.
 """
 
 import bisect
 import collections.abc
 import gc
 import heapq
+import itertools
 import json
 import os
 import re
+import struct
 import sys
 import threading
 import time
@@ -464,11 +466,12 @@ class RandomNode:
 
 
 NODES = {"ListNode": ListNode, "TreeNode": TreeNode, "GraphNode": GraphNode, "RandomNode": RandomNode}
+LINKS = {"ListNode": ["next"], "TreeNode": ["left", "right"], "GraphNode": [], "RandomNode": ["next", "random"]}
 
 set_recursion_limit = sys.setrecursionlimit
 
 
-# The same in JSON and in Python. Calls of a class have hundreds of thousands of them.
+# The same in JSON and in Python. The results of a class have hundreds of thousands of them.
 PLAIN = frozenset(("int", "long", "string", "boolean"))
 
 
@@ -501,19 +504,17 @@ class Method:
         self.parameters = parse_parameters(parameters)
         self.result = result.replace("->", "").strip() or "void"
         self.called = snake_case(self.name)  # what the submission calls it
-        self.is_plain = all(kind in PLAIN for _, kind in self.parameters)
         self.letters = []  # the indexes of the parameters that it expects as lists of characters
 
     def __str__(self):
         return f"def {snake_case(self.name)}{written(self.parameters)} -> {hint(self.result)}"
 
-    def arguments(self, values):
-        if self.is_plain and not self.letters:
-            return values
-        given = [decode(kind, value) for (_, kind), value in zip(self.parameters, values)]
+    def arguments(self, test, calls):
+        """Reads the arguments of so many calls, and returns an iterator with a tuple for each."""
+        columns = [test.column(kind, calls) for _, kind in self.parameters]
         for place in self.letters:
-            given[place] = [list(row) for row in given[place]]
-        return given
+            columns[place] = [[list(row) for row in grid] for grid in columns[place]]
+        return zip(*columns) if columns else itertools.repeat(())
 
 
 def written(parameters):
@@ -522,8 +523,8 @@ def written(parameters):
 
 def hint(kind):
     """A type of the signature in Python."""
-    if kind.endswith("[]") or kind.startswith("list<"):
-        return f"list[{hint(kind[:-2] if kind.endswith('[]') else kind[5:-1])}]"
+    if element_of(kind):
+        return f"list[{hint(element_of(kind))}]"
     return {"long": "int", "double": "float", "boolean": "bool", "string": "str", "void": "None"}.get(kind, kind)
 
 
@@ -532,87 +533,69 @@ def parse_parameters(text):
     return [(name.strip(), kind.strip()) for name, kind in pairs]
 
 
-def decode(kind, value):
-    """Turns parsed JSON into what the submission receives."""
-    if kind in PLAIN:
-        return value
-    if kind == "ListNode":
-        return decode_list(value)
-    if kind == "TreeNode":
-        return decode_tree(value)
-    if kind == "GraphNode":
-        return decode_graph(value)
-    if kind == "RandomNode":
-        return decode_random_list(value)
-    if kind.endswith("[]") and "Node" in kind:
-        return [decode(kind[:-2], each) for each in value]
-    if kind.startswith("list<") and "Node" in kind:
-        return [decode(kind[5:-1], each) for each in value]
-    if kind == "double" and not isinstance(value, list):
-        return float(value)
-    if "double" in kind:
-        return decode_doubles(value)
-    return value
+def element_of(kind):
+    return kind[:-2] if kind.endswith("[]") else kind[5:-1] if kind.startswith("list<") else None
 
 
-def decode_doubles(value):
-    return [decode_doubles(each) for each in value] if isinstance(value, list) else float(value)
+class Test:
+    """Reads the values of one test, column by column."""
+
+    NUMBERS = {"int": ("i", 4), "boolean": ("i", 4), "long": ("q", 8), "double": ("d", 8)}
+
+    def __init__(self, body):
+        self.unread = memoryview(body)
+        self.given = []  # all nodes that were built, in a list for each structure
+
+    def take(self, size):
+        taken, self.unread = self.unread[:size], self.unread[size:]
+        return taken
+
+    def value(self, kind):
+        return self.column(kind, 1)[0]
+
+    def column(self, kind, count):
+        if count == 0:
+            return []
+        if kind in self.NUMBERS:
+            code, size = self.NUMBERS[kind]
+            numbers = self.take(size * count).cast(code).tolist()
+            return list(map(bool, numbers)) if kind == "boolean" else numbers
+        if kind in NODES:
+            values, links = self.column("int[]", count), self.column("int[]", count)
+            return [self.nodes(kind, *table) for table in zip(values, links)]
+        ends = list(itertools.accumulate(self.column("int", count), initial=0))
+        if kind != "string":
+            whole = self.column(element_of(kind), ends[-1])
+            return [whole] if count == 1 else [whole[start:end] for start, end in itertools.pairwise(ends)]
+        whole = bytes(self.take((ends[-1] + 3) // 4 * 4))
+        return [whole[start:end].decode() for start, end in itertools.pairwise(ends)]
+
+    def nodes(self, kind, values, links):
+        nodes = list(map(NODES[kind], values))
+        self.given.append(nodes)
+        numbered = [*nodes, None].__getitem__
+        names = LINKS[kind]
+        for i, name in enumerate(names):
+            any(map(setattr, nodes, itertools.repeat(name), map(numbered, links[i :: len(names)])))
+        if kind == "GraphNode":
+            links = iter(links)
+            for node in nodes:
+                node.neighbors = list(map(numbered, itertools.islice(links, next(links))))
+        return numbered(0)
+
+    def life(self, constructor, methods):
+        """The arguments of a class's constructor, then the method and the arguments of each call."""
+        first = [self.value(kind) for _, kind in constructor]
+        order = self.value("int[]")
+        arguments = [method.arguments(self, self.value("int")) for method in methods]
+        return first, [methods[i] for i in order], [next(arguments[i]) for i in order]
 
 
-def decode_list(value):
-    values, cycle = (value["values"], value.get("cycle", -1)) if isinstance(value, dict) else (value, -1)
-    nodes = list(map(ListNode, values))
-    for node, successor in zip(nodes, nodes[1:]):
-        node.next = successor
-    if cycle >= 0:
-        nodes[-1].next = nodes[cycle]
-    return nodes[0] if nodes else None
-
-
-def decode_tree(levels):
-    if not levels:
-        return None
-    root = TreeNode(levels[0])
-    parents = collections.deque([root])
-    for i in range(1, len(levels)):
-        parent = parents[0]
-        child = None if levels[i] is None else TreeNode(levels[i])
-        if i % 2 == 1:
-            parent.left = child
-        else:
-            parent.right = child
-            parents.popleft()
-        if child is not None:
-            parents.append(child)
-    return root
-
-
-def decode_graph(neighbors):
-    nodes = [GraphNode(i) for i in range(len(neighbors))]
-    for node, joined in zip(nodes, neighbors):
-        node.neighbors = [nodes[i] for i in joined]
-    return nodes[0] if nodes else None
-
-
-def decode_random_list(pairs):
-    nodes = [RandomNode(value) for value, _ in pairs]
-    for i, (_, target) in enumerate(pairs):
-        nodes[i].next = nodes[i + 1] if i + 1 < len(nodes) else None
-        nodes[i].random = None if target is None else nodes[target]
-    return nodes[0] if nodes else None
-
-
-def encode(kind, value):
-    """Turns what the submission answers into JSON's own types."""
-    if kind == "ListNode":
-        return encode_list(value)
-    if kind == "TreeNode":
-        return encode_tree(value)
-    if kind == "GraphNode":
-        return encode_graph(value)
-    if kind == "RandomNode":
-        return encode_random_list(value)
-    element = kind[:-2] if kind.endswith("[]") else kind[5:-1] if kind.startswith("list<") else None
+def encode(kind, value, given=None):
+    """Turns what the submission answers into JSON's own types. `given` has the ids of nodes that are to be marked."""
+    if kind in NODES:
+        return encode_nodes(kind, value, given)
+    element = element_of(kind)
     if element is not None and isinstance(value, LISTS):
         if element in ("int", "long", "string", "boolean"):
             return list(value)
@@ -624,126 +607,48 @@ def encode(kind, value):
     return value
 
 
-NULLABLE = tuple(NODES)
 # answers of these kinds no later call can change
 UNCHANGING = ("int", "long", "double", "boolean", "string", "void")
 
 
-def encode_result(kind, value):
-    if value is None and kind not in NULLABLE:
+def encode_result(kind, value, given=None):
+    if value is None and kind not in NODES:
         raise WrongShape("it returned None: on some path a return is missing")
-    return value if kind in PLAIN else encode(kind, value)
+    return value if kind in PLAIN else encode(kind, value, given)
 
 
 INFINITY = float("inf")
 
 
-def node_value(node, kind):
+def encode_nodes(kind, first, given):
+    """The table of all nodes that can be reached, or just the values of a list without a cycle."""
+    node, values = first, []
     try:
-        return node.val
+        if first is None or (kind == "ListNode" and given is None):
+            known, next_known = None, 1000
+            while node is not None and node is not known:
+                if len(values) == next_known:  # if this node comes again, the list has a cycle
+                    known, next_known = node, 2 * next_known
+                values.append(node.val)
+                node = node.next
+            if node is None:
+                return values
+        nodes, numbers, values, links = [first], {id(None): -1, id(first): 0}, [], []
+        for node in nodes:
+            values.append(node.val)
+            if kind == "GraphNode":
+                targets = list(node.neighbors)
+                links.append(len(targets))
+            else:
+                targets = [getattr(node, name) for name in LINKS[kind]]
+            for target in targets:
+                number = numbers.setdefault(id(target), len(nodes))
+                if number == len(nodes):
+                    nodes.append(target)
+                links.append(number)
     except AttributeError:
         raise WrongShape(f"the answer holds a {type(node).__name__} where a {kind} is asked for") from None
-
-
-def encode_list(head):
-    values, known, next_known = [], None, 1000
-    node = head
-    try:
-        while node is not None and node is not known:
-            if len(values) == next_known:  # if this node comes again, the list has a cycle
-                known, next_known = node, 2 * next_known
-            values.append(node.val)
-            node = node.next
-    except AttributeError:
-        raise WrongShape(f"the answer holds a {type(node).__name__} where a ListNode is asked for") from None
-    return values if node is None else encode_cycle(head)
-
-
-def encode_cycle(head):
-    positions, values = {}, []
-    node = head
-    while id(node) not in positions:
-        positions[id(node)] = len(values)
-        values.append(node.val)
-        node = node.next
-    return {"values": values, "cycle": positions[id(node)]}
-
-
-def encode_tree(root):
-    if root is None:
-        return []
-    levels, queue, seen = [node_value(root, "TreeNode")], collections.deque([root]), {id(root)}
-    while queue:
-        node = queue.popleft()
-        for child in (node.left, node.right):
-            if child is None:
-                levels.append(None)
-                continue
-            if id(child) in seen:
-                raise WrongShape(f"the answer is no tree: the node with value {child.val} can be reached in two ways")
-            seen.add(id(child))
-            levels.append(node_value(child, "TreeNode"))
-            queue.append(child)
-    while levels[-1] is None:
-        levels.pop()
-    return levels
-
-
-def encode_graph(start):
-    if start is None:
-        return []
-    nodes, queue = {node_value(start, "GraphNode"): start}, collections.deque([start])
-    while queue:
-        for neighbor in queue.popleft().neighbors:
-            value = node_value(neighbor, "GraphNode")
-            if value not in nodes:
-                nodes[value] = neighbor
-                queue.append(neighbor)
-            elif nodes[value] is not neighbor:
-                raise WrongShape(f"the graph has two nodes with the value {value}")
-    values = sorted(nodes)
-    if values != list(range(len(values))):
-        raise WrongShape("the nodes of the graph do not have the values 0, 1, 2, …")
-    return [[neighbor.val for neighbor in nodes[value].neighbors] for value in values]
-
-
-def encode_random_list(head):
-    positions, order = {}, []
-    node = head
-    while node is not None:
-        if id(node) in positions:
-            raise WrongShape(f"the list never ends: it comes back to the node with value {node.val}")
-        positions[id(node)] = len(order)
-        order.append(node)
-        node_value(node, "RandomNode")
-        node = node.next
-    for node in order:
-        if node.random is not None and id(node.random) not in positions:
-            raise WrongShape(f"the random link of the node with value {node.val} leads out of the list")
-    return [[node.val, None if node.random is None else positions[id(node.random)]] for node in order]
-
-
-def require_apart(original, copy):
-    """A copy has no node in common with its original."""
-    originals = {id(node) for node in reached(original)}
-    for node in reached(copy):
-        if id(node) in originals:
-            raise WrongShape(f"the answer is no copy: it contains the original node with value {node.val}")
-
-
-def reached(start):
-    """All nodes that can be reached from one."""
-    found, seen = [], set()
-    waiting = [start]
-    while waiting:
-        node = waiting.pop()
-        if hasattr(node, "val") and id(node) not in seen:
-            seen.add(id(node))
-            found.append(node)
-            for name in ("next", "random", "left", "right", "neighbors"):
-                link = getattr(node, name, None)
-                waiting.extend(link if isinstance(link, list) else [link])
-    return found
+    return {kind: values, "links": links, "given": [i for i, node in enumerate(nodes) if id(node) in given] if given else []}
 
 
 def alike(one, other):
@@ -945,6 +850,11 @@ class Session:
     def read(self):
         return self.lines.readline().decode("utf-8").rstrip("\n")
 
+    def frames(self):
+        while len(head := self.lines.read(8)) == 8:
+            kind, size = struct.unpack("<ii", head)
+            yield kind != 0, self.lines.read(size)
+
     def send(self, kind, nanos, payload):
         if kind in ("ok", "error", "wrong"):
             self.doubt = ""
@@ -960,8 +870,8 @@ class Session:
         place = ""
         if self.read() == "function":
             place, method = self.read(), Method(self.read())
-            test = lambda found, line: self.call(found, method, place, line)
-            weighed = lambda found, line: self.prepared(found, method, place, line)
+            test = lambda found, body: self.call(found, method, place, body)
+            weighed = lambda found, body: self.prepared(found, method, place, body)
             class_name, constructor, methods = "Solution", None, [method]
             if "(" in place:  # a round trip: a second method takes what the first one returns
                 place = Method(place)
@@ -969,9 +879,8 @@ class Session:
         else:
             class_name, constructor = self.read(), parse_parameters(self.read())
             methods = [Method(self.read()) for _ in range(int(self.read()))]
-            by_name = {method.name: method for method in methods}
-            test = lambda found, line: self.life(found, constructor, by_name, line)
-            weighed = lambda found, line: self.lived(found, constructor, by_name, line)
+            test = lambda found, body: self.life(found, constructor, methods, body)
+            weighed = lambda found, body: self.lived(found, constructor, methods, body)
         # most people call both of these Node
         usual = RandomNode if any("RandomNode" in str(method) for method in methods) else GraphNode
         self.nodes = {**NODES, "Node": usual}
@@ -985,17 +894,15 @@ class Session:
             return
         if isinstance(place, Method):  # loaded once more, so that both methods share no global variables
             place.owner = self.load(files, class_name, constructor, methods)
-        index = 0
-        for line in self.lines:
+        for index, (weighs, body) in enumerate(self.frames()):
             mark(self.nonce, index)
-            index += 1
-            set_recursion_limit(min(RECURSION_MAX, RECURSION_MIN + RECURSION_PER_INPUT_BYTE * len(line)))
+            set_recursion_limit(min(RECURSION_MAX, RECURSION_MIN + RECURSION_PER_INPUT_BYTE * len(body)))
             self.testing = True
             try:
-                if line.startswith(b"heap "):
-                    self.weigh(weighed, found, line[7:].decode("utf-8"))
+                if weighs:
+                    self.weigh(weighed, found, body)
                 else:
-                    test(found, line.decode("utf-8"))
+                    test(found, body)
             except WrongShape as wrong:
                 flush()
                 self.tell_doubt(wrong)
@@ -1036,10 +943,10 @@ class Session:
         self.doubt, self.doubts_parameters = entry.doubt, entry.doubts_parameters
         return entry.found
 
-    def call(self, found, method, place, line):
+    def call(self, found, method, place, body):
         gc.disable()  # there is no garbage yet, only a million new nodes to look through
-        arguments = method.arguments(json.loads(line))
-        original = self.original(method, place, arguments)
+        test = Test(body)
+        arguments = next(method.arguments(test, 1))
         gc.enable()
         before = time.thread_time_ns()
         try:
@@ -1050,18 +957,8 @@ class Session:
         nanos = time.thread_time_ns() - before
         flush()
         gc.disable()
-        answer = self.answer(method, place, arguments, result)
-        if self.original(method, place, arguments) != original:
-            raise WrongShape("the original has changed, and has to stay as it was")
-        self.send("ok", nanos, dumped(answer))
-
-    @staticmethod
-    def original(method, place, arguments):
-        """What the function has to copy, if it copies anything."""
-        if not isinstance(place, str) or not place.startswith("copy of "):
-            return None
-        names = [name for name, _ in method.parameters]
-        return encode_result(method.result, arguments[names.index(place[len("copy of ") :])])
+        other = repr if str(place).endswith("[:return]") else plain  # beyond a prefix, there may be anything
+        self.send("ok", nanos, dumped(self.answer(method, place, arguments, result, test), other))
 
     @staticmethod
     def called(found, method, place, arguments):
@@ -1069,44 +966,30 @@ class Session:
         return getattr(place.owner(), place.called)(result) if isinstance(place, Method) else result
 
     @staticmethod
-    def answer(method, place, arguments, result):
+    def answer(method, place, arguments, result, test):
         if isinstance(place, Method):
             return encode_result(place.result, result)
-        if place.startswith("copy of "):
-            names = [name for name, _ in method.parameters]
-            require_apart(arguments[names.index(place[len("copy of ") :])], result)
-            place = "return"
         if place == "return":
             return encode_result(method.result, result)
-        prefix = place.endswith("[:return]")
-        names = [name for name, _ in method.parameters]
-        position = names.index(place[: -len("[:return]")] if prefix else place)
-        argument = arguments[position]
-        if prefix:
-            whole = isinstance(result, int) and not isinstance(result, bool)
-            if not whole or not 0 <= result <= len(argument):
-                raise WrongShape(f"it returned {result!r}, but {names[position]} has {len(argument)} elements")
-            argument = argument[:result]
-        return encode(method.parameters[position][1], argument)
+        given = {id(node) for nodes in test.given for node in nodes} if place.startswith("copy of ") else None
+        name = place.removeprefix("copy of ").removesuffix("[:return]")
+        position = [name for name, _ in method.parameters].index(name)
+        argument = encode(method.parameters[position][1], arguments[position])
+        return argument if place == name else [encode_result(method.result, result, given), argument]
 
-    def life(self, found, constructor, methods, line):
-        gc.disable()  # there is no garbage yet, only a million new lists to look through
-        values = json.loads(line)
-        first = [decode(kind, value) for (_, kind), value in zip(constructor, values[0])]
-        calls = []
-        for call in values[1:]:
-            method = methods[call[0]]
-            calls.append((method.called, method.result, method.arguments(call[1:])))
+    def life(self, found, constructor, methods, body):
+        gc.disable()  # there is no garbage yet, only a million new tuples to look through
+        first, calls, arguments = Test(body).life(constructor, methods)
         gc.enable()
         results = []
         before = time.thread_time_ns()
         try:
             target = found(*first)
-            for name, kind, arguments in calls:
-                result = getattr(target, name)(*arguments)
-                if kind not in UNCHANGING:  # later calls may change it: it is kept as it was returned
+            for method, given in zip(calls, arguments):
+                result = getattr(target, method.called)(*given)
+                if method.result not in UNCHANGING:  # later calls may change it: it is kept as it was returned
                     stopped = time.thread_time_ns()
-                    result = encode_result(kind, result)
+                    result = encode_result(method.result, result)
                     before += time.thread_time_ns() - stopped
                 results.append(result)
         except WrongShape:
@@ -1117,14 +1000,15 @@ class Session:
         nanos = time.thread_time_ns() - before
         flush()
         gc.disable()
-        for i, (_, kind, _) in enumerate(calls):
+        for i, method in enumerate(calls):
+            kind = method.result
             if kind == "void":
                 results[i] = None
             elif results[i] is None or kind == "double":
                 results[i] = encode_result(kind, results[i])
         self.send("ok", nanos, dumped(results))
 
-    def weigh(self, weighed, found, line):
+    def weigh(self, weighed, found, body):
         """What a test needs of the heap, its input included: the most that is held at a time, to the byte."""
         import tracemalloc
 
@@ -1132,7 +1016,7 @@ class Session:
         if not tracemalloc.is_tracing():
             tracemalloc.start()
         before, _ = tracemalloc.get_traced_memory()
-        run = weighed(found, line)
+        run = weighed(found, body)
         tracemalloc.reset_peak()
         try:
             run()
@@ -1144,22 +1028,17 @@ class Session:
         self.send("ok", 0, f"[{most - before},{most - before}]")
 
     @staticmethod
-    def prepared(found, method, place, line):
-        arguments = method.arguments(json.loads(line))
+    def prepared(found, method, place, body):
+        arguments = next(method.arguments(Test(body), 1))
         return lambda: Session.called(found, method, place, arguments)
 
     @staticmethod
-    def lived(found, constructor, methods, line):
-        values = json.loads(line)
-        first = [decode(kind, value) for (_, kind), value in zip(constructor, values[0])]
-        calls = []
-        for name, *given in values[1:]:
-            method = methods[name]
-            calls.append((method.called, method.arguments(given)))
+    def lived(found, constructor, methods, body):
+        first, calls, arguments = Test(body).life(constructor, methods)
 
         def run():
             target = found(*first)
-            return [getattr(target, name)(*arguments) for name, arguments in calls]
+            return [getattr(target, method.called)(*given) for method, given in zip(calls, arguments)]
 
         return run
 
@@ -1254,9 +1133,9 @@ class DeadlockWatch(threading.Thread):
         return waits
 
 
-def dumped(value):
+def dumped(value, other=plain):
     try:
-        return json.dumps(value, separators=(",", ":"), ensure_ascii=False, default=plain, allow_nan=True)
+        return json.dumps(value, separators=(",", ":"), ensure_ascii=False, default=other, allow_nan=True)
     except (ValueError, TypeError, RecursionError) as error:
         raise WrongShape(f"the answer can't be written down: {error}") from None
 

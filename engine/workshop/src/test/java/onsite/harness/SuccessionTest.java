@@ -1,34 +1,16 @@
 package onsite.harness;
 
 import static onsite.harness.JavaSession.function;
+import static onsite.harness.JavaSession.succession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.Base64;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// One program after another in the same session.
 class SuccessionTest {
     private static final String COUNTS =
             "class Solution { static int n; int f() { return n += STEP; } }";
-
-    /// The line and the classes that put another program in the place of the one that runs.
-    private static String succession(String source) throws IOException {
-        var script = new StringBuilder("program\n");
-        try (var compiler = new JavaSources()) {
-            Map<String, byte[]> classes =
-                    compiler.compile(Map.of("Solution.java", source), JavaSources.Mode.SOLUTION)
-                            .classes();
-            script.append(classes.size());
-            classes.forEach((name, bytes) ->
-                    script.append('\n')
-                            .append(name)
-                            .append(' ')
-                            .append(Base64.getEncoder().encodeToString(bytes)));
-        }
-        return script.toString();
-    }
 
     @Test
     void anotherProgramAnswersFromThereOnAndMeetsNoStateOfTheFirst() throws IOException {

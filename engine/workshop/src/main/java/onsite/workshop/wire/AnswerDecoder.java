@@ -1,0 +1,207 @@
+package onsite.workshop.wire;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Optional;
+import onsite.exercise.Signature;
+import onsite.exercise.Signature.Answer;
+import onsite.exercise.Type;
+import onsite.workshop.language.SignatureTypes;
+
+/// Turns what a harness answers into the JSON that checkers compare. Thread-safe.
+///
+/// Answers are untrusted and may have 64 MB, so they're streamed, and never parsed into a tree.
+public final class AnswerDecoder {
+    /// Beyond a prefix, Python solutions leave anything, such as `float("inf")`.
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
+
+    /// Of nodes and links in one answer. Their JSON can be several times as long as their table.
+    private static final int TABLE_NUMBERS_MAX = 4_000_000;
+
+    private final Signature signature;
+    private final boolean hasNodes;
+
+    public AnswerDecoder(Signature signature) {
+        this.signature = signature;
+        this.hasNodes = !SignatureTypes.linked(signature).isEmpty();
+    }
+
+    /// @param input the test's JSON
+    /// @return the payload itself if there's nothing to decode, even if it isn't JSON
+    public String decode(String input, String payload) throws WrongShapeException {
+        try {
+            if (signature instanceof Signature.Function function) {
+                if (function.answer() instanceof Answer.Prefix(String name)) {
+                    return withoutTables(prefix(name, Elements.pair(payload)), false);
+                }
+                if (function.answer() instanceof Answer.Copy(String name)
+                        && function.answerType() instanceof Type.Linked kind) {
+                    JsonNode original = JSON.readTree(input).path(function.position(name));
+                    return copy(NodeInputs.table(kind, original), Elements.pair(payload));
+                }
+            }
+            return withoutTables(payload, false);
+        } catch (IOException _) {
+            throw WrongShapeException.malformed();
+        }
+    }
+
+    private static String prefix(String name, Elements answer)
+            throws IOException, WrongShapeException {
+        String returned = answer.get(0);
+        Elements elements = Elements.of(answer.get(1));
+        if (!returned.matches("\\d{1,9}") || Integer.parseInt(returned) > elements.size()) {
+            throw new WrongShapeException(
+                    "it returned %.100s, but %s has %d elements"
+                            .formatted(returned, name, elements.size()));
+        }
+        return elements.first(Integer.parseInt(returned));
+    }
+
+    private String copy(NodeTable original, Elements answer)
+            throws IOException, WrongShapeException {
+        String copy = withoutTables(answer.get(0), true);
+        if (!isUnchanged(original, answer.get(1))) {
+            throw new WrongShapeException("the original has changed, and has to stay as it was");
+        }
+        return copy;
+    }
+
+    private boolean isUnchanged(NodeTable before, String after) throws IOException {
+        var json = new StringBuilder();
+        try {
+            NodeAnswers.write(before, json);
+            return withoutTables(after, false).contentEquals(json);
+        } catch (WrongShapeException _) {
+            return false;
+        }
+    }
+
+    /// Replaces each table of nodes by its JSON.
+    ///
+    /// @param isCopy whether all nodes have to be new
+    private String withoutTables(String payload, boolean isCopy)
+            throws IOException, WrongShapeException {
+        if (!hasNodes || payload.indexOf('{') < 0) {
+            return payload;
+        }
+        var out = new StringBuilder();
+        int copied = 0;
+        int room = TABLE_NUMBERS_MAX;
+        try (JsonParser json = JSON.createParser(payload.toCharArray())) {
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token != JsonToken.START_OBJECT) {
+                    continue;
+                }
+                int start = offset(json);
+                Optional<Type.Linked> kind = kind(String.valueOf(json.nextFieldName()));
+                if (kind.isPresent()) {
+                    out.append(payload, copied, start);
+                    NodeTable table = table(kind.get(), json, isCopy, room);
+                    room -= table.size() + table.links().size();
+                    NodeAnswers.write(table, out);
+                    copied = offset(json) + 1;
+                }
+            }
+        }
+        return out.append(payload, copied, payload.length()).toString();
+    }
+
+    private static Optional<Type.Linked> kind(String name) {
+        return Arrays.stream(Type.Linked.values())
+                .filter(kind -> kind.toString().equals(name))
+                .findFirst();
+    }
+
+    /// Reads from after the name of the kind to the closing brace.
+    private static NodeTable table(Type.Linked kind, JsonParser json, boolean isCopy, int room)
+            throws IOException, WrongShapeException {
+        var table = new NodeTable(kind);
+        json.nextToken();
+        Column.require(json, JsonToken.START_ARRAY);
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            if (!json.hasToken(JsonToken.VALUE_NUMBER_INT)
+                    || json.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
+                throw new WrongShapeException(
+                        "a node's value has to be an int, not %.100s".formatted(json.getText()));
+            }
+            table.addNode(json.getLongValue());
+            requireRoom(table.size(), room);
+        }
+        var given = new Words();
+        for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+            Words numbers = field.equals("links") ? table.links() : given;
+            json.nextToken();
+            Column.require(json, JsonToken.START_ARRAY);
+            while (json.nextToken() != JsonToken.END_ARRAY) {
+                numbers.add(json.getIntValue());
+                requireRoom(table.size() + numbers.size(), room);
+            }
+        }
+        if (isCopy && given.size() > 0) {
+            int node = given.get(0);
+            throw node < 0 || node >= table.size()
+                    ? WrongShapeException.malformed()
+                    : new WrongShapeException(
+                            "the answer is no copy: it contains the original node with value "
+                                    + table.value(node));
+        }
+        return table;
+    }
+
+    private static void requireRoom(int numbers, int room) throws WrongShapeException {
+        if (numbers > room) {
+            throw new WrongShapeException("the answer has far more nodes than any right one");
+        }
+    }
+
+    private static int offset(JsonParser json) {
+        return (int) json.currentTokenLocation().getCharOffset();
+    }
+
+    /// The elements of an array in compact JSON.
+    ///
+    /// @param starts where each one begins, and then the place after the closing bracket
+    private record Elements(String text, Words starts) {
+        static Elements of(String text) throws IOException {
+            var starts = new Words();
+            try (JsonParser json = JSON.createParser(text.toCharArray())) {
+                json.nextToken();
+                Column.require(json, JsonToken.START_ARRAY);
+                while (json.nextToken() != JsonToken.END_ARRAY) {
+                    starts.add(offset(json));
+                    json.skipChildren();
+                }
+                starts.add(offset(json) + 1);
+            }
+            return new Elements(text, starts);
+        }
+
+        static Elements pair(String text) throws IOException {
+            Elements pair = of(text);
+            if (pair.size() != 2) {
+                throw new IOException("expected a result and an argument");
+            }
+            return pair;
+        }
+
+        int size() {
+            return starts.size() - 1;
+        }
+
+        String get(int index) {
+            return text.substring(starts.get(index), starts.get(index + 1) - 1);
+        }
+
+        String first(int count) {
+            return count == 0 ? "[]" : text.substring(0, starts.get(count) - 1) + "]";
+        }
+    }
+}
