@@ -1,5 +1,6 @@
 package onsite.app.coding;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import onsite.app.desk.House;
@@ -7,6 +8,7 @@ import onsite.app.desk.Visit;
 import onsite.app.store.Editor;
 import onsite.app.submissions.DraftExchange;
 import onsite.app.submissions.Lookup;
+import onsite.app.web.Body;
 import onsite.app.web.Routes;
 import onsite.exercise.ExerciseId;
 
@@ -29,7 +31,18 @@ public final class DraftRoutes implements Routes {
 
     private void put(Context context) {
         Visit visit = house.visit(context);
-        visit.drafts().put(context, editor(visit, context), DraftExchange.body(context));
+        Editor editor = editor(visit, context);
+        ObjectNode body = DraftExchange.body(context);
+        visit.drafts().put(context, editor, body);
+        ExerciseId exercise = exercise(visit, context);
+        if (exercise.is(ExerciseId.PROBLEM)) {
+            house.submissions()
+                    .prepare(
+                            visit.person(),
+                            exercise.slug(),
+                            editor.language(),
+                            Body.text(body, "source"));
+        }
     }
 
     private void get(Context context) {

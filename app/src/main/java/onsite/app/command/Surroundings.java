@@ -75,14 +75,13 @@ public record Surroundings(
     /// Never asks in the terminal.
     public SharedWorkshop workshopForServer() {
         Home home = home();
-        return new SharedWorkshop(() -> open(settings()), new Waiver(() -> home, environment));
+        return new SharedWorkshop(
+                () -> open(settings().forOnePerson()), new Waiver(() -> home, environment));
     }
 
     /// Times this many programs at once.
     public SharedWorkshop workshopForWorker(int cores) {
-        WorkshopSettings all = settings();
-        var some =
-                new WorkshopSettings(all.cacheDir(), all.toolchains(), cores, all.only(), all.go());
+        WorkshopSettings some = settings().withWorkers(cores);
         return new SharedWorkshop(() -> open(some), new Waiver(this::home, environment, false));
     }
 
@@ -108,7 +107,7 @@ public record Surroundings(
         var waiver = new Waiver(this::home, environment);
         boolean person = "terminal".equals(System.getProperty("onsite.in"));
         return new SharedWorkshop(
-                () -> open(settings.get()),
+                () -> open(settings.get().forOnePerson()),
                 waiver,
                 new SandboxQuestion(waiver, terminal, Optional.of(System.in).filter(_ -> person)));
     }

@@ -75,6 +75,11 @@ public final class SessionRuns implements Routes {
         MockVisit mock = mocks.visit(context);
         Typed typed = typed(mock, context, DraftExchange.body(context));
         mock.visit().drafts().put(context, typed.editor(), typed.body());
+        submissions.prepare(
+                mock.visit().person(),
+                typed.item().plan().exercise().slug(),
+                typed.language(),
+                typed.source());
         // The candidate's direct connection to the interviewer is faster, but may be broken.
         RoundPlan plan = typed.round().plan();
         String code =

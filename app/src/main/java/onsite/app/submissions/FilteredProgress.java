@@ -1,5 +1,6 @@
 package onsite.app.submissions;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import onsite.exercise.Judgement;
 import onsite.exercise.Progress;
@@ -23,6 +24,16 @@ final class FilteredProgress implements Progress {
     @Override
     public String owner() {
         return progress.owner();
+    }
+
+    @Override
+    public boolean awaitsMeasurements() {
+        return progress.awaitsMeasurements();
+    }
+
+    @Override
+    public CompletableFuture<?> abandoned() {
+        return progress.abandoned();
     }
 
     @Override

@@ -32,6 +32,8 @@ final class JudgingEvents implements Progress {
     private final Runnable started;
     private final Predicate<Judgement> keep;
     private final AtomicInteger stepsShown = new AtomicInteger();
+    private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
+    private volatile boolean awaited;
     private boolean waiting = true;
 
     /// @param person who waits; nobody if a server that was killed left it behind
@@ -94,7 +96,31 @@ final class JudgingEvents implements Progress {
 
     @Override
     public String owner() {
-        return person.map(each -> "" + each.n()).orElse("");
+        return person.map(JudgingEvents::owner).orElse("");
+    }
+
+    static String owner(Person person) {
+        return "" + person.n();
+    }
+
+    /// A program waits for the complete judgement.
+    void markAwaited() {
+        awaited = true;
+    }
+
+    /// Stops measuring the complexity, now or when that begins.
+    void abandon() {
+        abandoned.complete(null);
+    }
+
+    @Override
+    public boolean awaitsMeasurements() {
+        return awaited;
+    }
+
+    @Override
+    public CompletableFuture<?> abandoned() {
+        return abandoned;
     }
 
     @Override

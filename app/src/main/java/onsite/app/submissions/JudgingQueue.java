@@ -35,6 +35,10 @@ sealed interface JudgingQueue extends AutoCloseable permits LocalQueue, GroupQue
     /// Prepares the first verdict on an exercise. Returns immediately.
     void prepare(ExerciseId exercise, Language language);
 
+    /// Prepares the verdict on a saved draft. Returns immediately. A group does nothing, because
+    /// any of its workers may get the submission.
+    default void prepare(Person person, Submission draft) {}
+
     /// Takes over what a server left behind when it ended.
     void recover();
 

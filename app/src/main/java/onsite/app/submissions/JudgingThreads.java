@@ -3,6 +3,7 @@ package onsite.app.submissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -105,6 +106,17 @@ final class JudgingThreads implements AutoCloseable {
 
     synchronized Optional<JudgingEvents> find(SubmissionId id) {
         return Optional.ofNullable(all.get(id));
+    }
+
+    /// Stops measuring what already has its verdict, unless a program waits for all of it.
+    void abandonMeasurements() {
+        List<JudgingEvents> earlier;
+        synchronized (this) {
+            earlier = List.copyOf(all.values());
+        }
+        earlier.stream()
+                .filter(each -> !each.awaitsMeasurements() && each.announced().isPresent())
+                .forEach(JudgingEvents::abandon);
     }
 
     synchronized int size() {

@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import onsite.app.store.Person;
@@ -50,6 +51,9 @@ final class LocalQueue implements JudgingQueue {
 
     @Override
     public void add(Person person, SubmissionId id, Submission submission, Scope scope) {
+        if (scope instanceof Scope.All) {
+            live.abandonMeasurements();
+        }
         owed.add(person, id, submission, scope);
         start(
                 id,
@@ -86,18 +90,29 @@ final class LocalQueue implements JudgingQueue {
 
     @Override
     public void prepare(ExerciseId exercise, Language language) {
+        inBackground(exercise, grader -> grader.prepare(language));
+    }
+
+    @Override
+    public void prepare(Person person, Submission draft) {
+        inBackground(
+                draft.exercise(), grader -> grader.prepare(draft, JudgingEvents.owner(person)));
+    }
+
+    /// The workshop may still be opening.
+    private void inBackground(ExerciseId exercise, Consumer<Grader> work) {
         graders.apply(exercise)
                 .ifPresent(grader ->
                         Thread.ofPlatform()
                                 .daemon()
                                 .name("preparing")
-                                .start(() -> prepare(grader, language)));
+                                .start(() -> prepare(grader, work)));
     }
 
-    private void prepare(Grader grader, Language language) {
+    private void prepare(Grader grader, Consumer<Grader> work) {
         try {
             if (mayRun.getAsBoolean()) {
-                grader.prepare(language);
+                work.accept(grader);
             }
         } catch (RejectedExecutionException e) {
             // Onsite is shutting down, so no verdict will follow.

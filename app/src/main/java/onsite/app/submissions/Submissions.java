@@ -22,6 +22,7 @@ import onsite.exercise.Grader;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Scope;
+import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 
 /// Takes submissions, has them judged, and tells whoever listens. Thread-safe.
@@ -117,6 +118,17 @@ public final class Submissions implements AutoCloseable {
         }
     }
 
+    /// Compiles a saved draft of a problem, in case it's submitted next. Returns immediately.
+    public void prepare(Person person, Slug problem, Language language, String source) {
+        Submission draft;
+        try {
+            draft = Submission.of(problem, language, source);
+        } catch (IllegalArgumentException _) {
+            return; // empty, for example, which a draft may be
+        }
+        queue.prepare(person, draft);
+    }
+
     /// Stores the submission and starts to judge it.
     ///
     /// @param person who submitted it
@@ -167,13 +179,17 @@ public final class Submissions implements AutoCloseable {
         var judging =
                 new JudgingEvents(
                         id, Optional.of(Person.LOCAL), metrics.waitingStarted(), verdict -> true);
+        judging.markAwaited();
         judging.listen(listener);
         unstored.start(
                 judging,
                 () ->
                         SubmissionEvent.last(
                                 unstored.judged(grader, submission, new Scope.All(), judging)));
-        return () -> judging.leave(listener);
+        return () -> {
+            judging.leave(listener);
+            judging.abandon();
+        };
     }
 
     public SubmissionId nextId() {
@@ -204,8 +220,9 @@ public final class Submissions implements AutoCloseable {
     ///
     /// @return empty if it has to wait for the next start, or for space on the disk
     public Optional<Judgement> await(SubmissionId id) {
-        return queue.follow(id)
-                .map(judging ->
+        Optional<JudgingEvents> underWay = queue.follow(id);
+        underWay.ifPresent(JudgingEvents::markAwaited);
+        return underWay.map(judging ->
                         judging.end().join() instanceof SubmissionEvent.Judged(var judgement)
                                 ? Optional.of(judgement)
                                 : Optional.<Judgement>empty())

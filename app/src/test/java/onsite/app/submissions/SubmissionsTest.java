@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
@@ -54,6 +55,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @Tag("slow")
@@ -507,6 +510,39 @@ class SubmissionsTest {
                     .isInstanceOf(Refusal.class)
                     .hasMessage("Onsite can't judge 'no-such'.");
             assertThat(store.submissions().owed()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theNextSubmissionAbandonsAMeasurementUnlessAProgramAwaitsIt(boolean isAwaited)
+            throws Exception {
+        var announced = new LinkedBlockingQueue<Progress>();
+        var measured = new CompletableFuture<Judgement>();
+        Grader judge =
+                (submission, scope, progress) -> {
+                    progress.explaining(Judgements.accepted());
+                    announced.add(progress);
+                    return measured.join();
+                };
+        try (var submissions = submissions(judge)) {
+            try {
+                SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
+                Progress first = announced.take();
+                if (isAwaited) {
+                    Thread waiting = Thread.ofPlatform().start(() -> submissions.await(id));
+                    while (!first.awaitsMeasurements() && !waiting.join(Duration.ofMillis(1))) {
+                        Thread.onSpinWait();
+                    }
+                }
+
+                submissions.submit(Person.LOCAL, SUBMISSION, new Scope.Samples());
+                assertThat(first.abandoned()).isNotDone();
+                submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
+                assertThat(first.abandoned().isDone()).isEqualTo(!isAwaited);
+            } finally {
+                measured.complete(Judgements.accepted());
+            }
         }
     }
 

@@ -12,4 +12,10 @@ public interface Grader {
 
     /// Does what the first submission in a language would otherwise wait for.
     default void prepare(Language language) {}
+
+    /// Does what a submission of this saved draft would otherwise wait for, such as compiling it.
+    /// Returns immediately.
+    ///
+    /// @param owner as in [Progress#owner]
+    default void prepare(Submission draft, String owner) {}
 }

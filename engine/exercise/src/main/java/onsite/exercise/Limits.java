@@ -74,4 +74,17 @@ public record Limits(
                 sizesPythonSkips,
                 bans);
     }
+
+    public Limits withOutputBytes(long changed) {
+        return new Limits(
+                factor,
+                cpuMin,
+                cpuMax,
+                wall,
+                memoryBytes,
+                changed,
+                processes,
+                sizesPythonSkips,
+                bans);
+    }
 }

@@ -1,5 +1,7 @@
 package onsite.exercise;
 
+import java.util.concurrent.CompletableFuture;
+
 /// Whoever waits for a verdict, and is told how far it is. Called from the judging thread; must be
 /// quick.
 public interface Progress {
@@ -30,4 +32,15 @@ public interface Progress {
     /// @param verdict the judgement so far: the smallest counterexample and measurements may still
     ///   be added, but the verdict never changes
     default void explaining(Judgement verdict) {}
+
+    /// Whether somebody waits for the measured complexity, and not only for the verdict. If not,
+    /// it's measured at the lowest priority.
+    default boolean awaitsMeasurements() {
+        return true;
+    }
+
+    /// Completes when nobody wants the measured complexity anymore. The judge stops measuring then.
+    default CompletableFuture<?> abandoned() {
+        return new CompletableFuture<>();
+    }
 }

@@ -18,6 +18,8 @@ import java.util.TreeMap;
 /// A request is the name of a [JavaSources.Mode], a count, and for each file its name and its text
 /// in Base64, separated by a space. The reply is one line `fail` or `ok`; a count of messages and
 /// one line of JSON each; a count of classes and for each its binary name and its bytes in Base64.
+///
+/// With the argument `keep`, it uses a [KeptCompiler].
 public final class CompileWorker {
     private static final long STACK_BYTES = 16L << 20;
 
@@ -31,17 +33,19 @@ public final class CompileWorker {
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         System.setErr(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
-        var thread =
-                new Thread(null, () -> serve(new Lines(judge), replies), "compiler", STACK_BYTES);
+        String word = args.length == 0 ? "" : args[0];
+        Runnable serving = () -> serve(new Lines(judge), replies, !word.isEmpty());
+        var thread = new Thread(null, serving, "compiler", STACK_BYTES);
         thread.start();
         thread.join();
-        if (args.length == 0) { // a training run ends in the ordinary way, which writes the cache
+        if (!word.equals(
+                "train")) { // a training run ends in the ordinary way, which writes the cache
             Runtime.getRuntime().halt(0);
         }
     }
 
-    private static void serve(Lines in, OutputStream replies) {
-        try (var compiler = new JavaSources()) {
+    private static void serve(Lines in, OutputStream replies, boolean keepsSymbols) {
+        try (var compiler = new JavaSources(keepsSymbols)) {
             compiler.rehearse();
             write(replies, "ready\n");
             for (String mode = in.next(); mode != null; mode = in.next()) {

@@ -42,6 +42,14 @@ final class JavaSources implements AutoCloseable {
     private final StandardJavaFileManager jdk =
             javac.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
 
+    private final Outputs keptOutputs = new Outputs(jdk, false);
+    private final Optional<KeptCompiler> kept;
+
+    /// @param keepsSymbols whether to use a [KeptCompiler]; only if all code is one person's
+    JavaSources(boolean keepsSymbols) {
+        kept = keepsSymbols ? KeptCompiler.open() : Optional.empty();
+    }
+
     /// The kind of source file, as the judge names it.
     enum Mode {
         /// A program that must also compile elsewhere.
@@ -61,7 +69,13 @@ final class JavaSources implements AutoCloseable {
             List<Message> messages,
             Map<String, byte[]> classes) {}
 
+    /// Compiles twice, because a kept compiler takes another path when it's reused.
     void rehearse() {
+        rehearseOnce();
+        kept.ifPresent(_ -> rehearseOnce());
+    }
+
+    private void rehearseOnce() {
         compile(
                 Map.of(
                         "Solution.java",
@@ -83,6 +97,7 @@ final class JavaSources implements AutoCloseable {
                 Mode.SOLUTION);
     }
 
+    /// Only a fresh compiler reports errors, or sees a `package`, which a kept one would remember.
     Result compile(Map<String, String> files, Mode mode) {
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var outputs = new Outputs(jdk, mode == Mode.AUTHOR);
@@ -101,6 +116,13 @@ final class JavaSources implements AutoCloseable {
             files.forEach((name, text) -> sources.add(new Source(name, text, mode)));
             if (mode != Mode.AUTHOR && files.values().stream().anyMatch(UsualPair::isMissing)) {
                 sources.add(new Source(UsualPair.FILE, UsualPair.SOURCE, Mode.PLAIN));
+            }
+            keptOutputs.written.clear();
+            if (mode != Mode.AUTHOR
+                    && files.values().stream().noneMatch(text -> text.contains("package"))
+                    && kept.isPresent()
+                    && kept.get().compiles(keptOutputs, options, sources)) {
+                return new Result(true, false, List.of(), keptOutputs.classes());
             }
             success =
                     javac.getTask(new StringWriter(), outputs, diagnostics, options, null, sources)

@@ -12,6 +12,7 @@ import onsite.exercise.Judgement.MeasuredComplexity.Point;
 import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Judgement.Statement;
 import onsite.exercise.Problem;
+import onsite.exercise.Progress;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.judge.explain.Counterexamples;
@@ -63,7 +64,11 @@ final class Explanations {
             List<TestCase> cases,
             RunLog log,
             Conclusion conclusion,
-            Repetition repetition) {}
+            Repetition repetition) {
+        Judged with(Program other) {
+            return new Judged(problem, submission, other, cases, log, conclusion, repetition);
+        }
+    }
 
     /// How the running time of a submission that was too slow grows; empty if that can't be
     /// measured.
@@ -150,7 +155,8 @@ final class Explanations {
 
     /// @param glance what has been measured of the complexity so far, if anything
     /// @return the complexity as far as it is known afterwards
-    Optional<MeasuredComplexity> explain(Judged judged, Optional<MeasuredComplexity> glance)
+    Optional<MeasuredComplexity> explain(
+            Judged judged, Optional<MeasuredComplexity> glance, Progress progress)
             throws InterruptedException {
         Optional<MeasuredComplexity> known = glance;
         Conclusion conclusion = judged.conclusion();
@@ -159,8 +165,7 @@ final class Explanations {
             if (kind.isPresent()) {
                 shrink(judged, kind.get());
             } else if (conclusion.verdict() == Verdict.ACCEPTED) {
-                known = isSettled(glance) ? glance : measured(judged).or(() -> glance);
-                known = weighed(judged, known);
+                known = inBackground(judged, glance, progress);
             } else if (judged.log().ending() == RunLog.Ending.WALL) {
                 known = unmeasurable(judged); // it waits, which no size explains
             } else {
@@ -169,7 +174,7 @@ final class Explanations {
                         glance.isPresent() ? glance : growthOfSlow(judged, failed);
                 slow.filter(each -> failed.isSized() || isSlower(each))
                         .ifPresent(each -> conclusion.addHint(said(each, failed)));
-                known = slow.isPresent() ? weighed(judged, slow) : unmeasurable(judged);
+                known = slow.isPresent() ? weighed(judged, slow, progress) : unmeasurable(judged);
             }
         } catch (IOException
                 | PackageFault
@@ -179,6 +184,25 @@ final class Explanations {
             LOG.warn("a verdict on {} could not be explained", judged.problem().slug(), e);
         }
         return known;
+    }
+
+    /// Measures time and memory, as far as it gets before that's abandoned.
+    private Optional<MeasuredComplexity> inBackground(
+            Judged judged, Optional<MeasuredComplexity> glance, Progress progress)
+            throws IOException, InterruptedException {
+        if (isSettled(glance)) {
+            return weighed(judged, glance, progress);
+        }
+        var program = new BackgroundProgram(judged.program(), progress);
+        try {
+            Optional<MeasuredComplexity> time = measured(judged.with(program)).or(() -> glance);
+            return program.isAbandoned() ? glance : weighed(judged, time, progress);
+        } catch (IOException e) {
+            if (!program.isAbandoned()) {
+                throw e;
+            }
+            return glance;
+        }
     }
 
     /// Whether there is nothing left to measure: the growth is clear, or a slow submission was
@@ -207,17 +231,21 @@ final class Explanations {
     }
 
     /// With what the submission needs of memory, unless somebody waits.
-    private Optional<MeasuredComplexity> weighed(Judged judged, Optional<MeasuredComplexity> known)
+    private Optional<MeasuredComplexity> weighed(
+            Judged judged, Optional<MeasuredComplexity> known, Progress progress)
             throws InterruptedException {
-        if (known.isEmpty() || othersWait.getAsBoolean()) {
+        var program = new BackgroundProgram(judged.program(), progress);
+        if (known.isEmpty() || othersWait.getAsBoolean() || program.isAbandoned()) {
             return known;
         }
         try {
             Optional<MeasuredMemory> memory =
-                    memoryMeter.measure(judged.problem(), judged.program(), judged.cases());
-            return known.map(complexity -> complexity.withMemory(memory));
+                    memoryMeter.measure(judged.problem(), program, judged.cases());
+            return program.isAbandoned() ? known : known.map(each -> each.withMemory(memory));
         } catch (IOException | PackageFault | RuntimeException e) {
-            LOG.warn("the memory of {} could not be measured", judged.problem().slug(), e);
+            if (!program.isAbandoned()) {
+                LOG.warn("the memory of {} could not be measured", judged.problem().slug(), e);
+            }
             return known;
         }
     }

@@ -6,8 +6,13 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -20,6 +25,7 @@ import onsite.judge.explain.Counterexamples;
 import onsite.judge.explain.GrowthMeter;
 import onsite.judge.explain.MemoryMeter;
 import onsite.judge.explain.SlowGrowthMeter;
+import onsite.judge.explain.SmallerInputs;
 import onsite.judge.tests.Authors;
 import onsite.judge.tests.CpuLimits;
 import onsite.judge.tests.PackageFault;
@@ -45,12 +51,24 @@ public final class Judge implements AutoCloseable {
     private static final Duration MEASURING_SLOW = Duration.ofMillis(1_500);
     private static final Duration WEIGHING = Duration.ofMillis(500);
 
+    /// Until a generator or a spare compiler is ended. Saving a draft counts as using its problem.
+    private static final Duration UNUSED_MAX = Duration.ofSeconds(40);
+
     private final Workshop workshop;
     private final String sandbox;
     private final Authors authors;
     private final Judging judging;
     private final Preparation preparation;
     private final PackageCheck packages;
+    private final Map<Language, LanguageSupport> languages = new EnumMap<>(Language.class);
+    private final Compilations compilations = new Compilations();
+
+    /// By owner, the newest saved draft that hasn't been compiled yet.
+    private final Map<String, Runnable> drafts = new ConcurrentHashMap<>();
+
+    private final ScheduledExecutorService background =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("judge-background").factory());
 
     /// @param workshop stays open when this is closed
     /// @throws IOException if the cache folder can't be used
@@ -64,7 +82,6 @@ public final class Judge implements AutoCloseable {
         this.workshop = workshop;
         this.sandbox = workshop.sandbox();
         this.authors = new Authors(workshop.compiler(), workshop.jdk());
-        Map<Language, LanguageSupport> languages = new EnumMap<>(Language.class);
         workshop.languages().forEach(each -> languages.put(each.language(), each));
         var runner = new Runner(sandbox.contains("cgroup"));
         var checker = new AnswerChecker(authors);
@@ -73,7 +90,8 @@ public final class Judge implements AutoCloseable {
         var tests = new TestSets(generated, harness, authors, reference::answer);
         reference.use(tests);
         var limits = new CpuLimits(generated, harness, reference::slowestMicros);
-        this.preparation = new Preparation(workshop, tests, authors, reference, limits);
+        this.preparation = new Preparation(workshop, tests, authors, reference, limits, runner);
+        var smaller = new SmallerInputs(authors, tests);
         var explanations =
                 new Explanations(
                         new Counterexamples(
@@ -84,8 +102,8 @@ public final class Judge implements AutoCloseable {
                                 SHRINKING,
                                 workshop::someoneWaits),
                         new GrowthMeter(runner, MEASURING),
-                        new SlowGrowthMeter(authors, runner, MEASURING_SLOW),
-                        new MemoryMeter(authors, runner, WEIGHING),
+                        new SlowGrowthMeter(smaller, runner, MEASURING_SLOW),
+                        new MemoryMeter(smaller, runner, WEIGHING),
                         workshop::someoneWaits);
         this.judging =
                 new Judging(
@@ -96,9 +114,20 @@ public final class Judge implements AutoCloseable {
                         limits,
                         reference,
                         explanations,
+                        new QuickRuns(runner, limits, workshop::isCoreFree),
+                        compilations,
                         sandbox);
         this.packages =
                 new PackageCheck(this, tests, reference, limits, checker, workshop.java(), runner);
+        long seconds = UNUSED_MAX.toSeconds() / 4;
+        var _ =
+                background.scheduleWithFixedDelay(
+                        this::closeUnused, seconds, seconds, TimeUnit.SECONDS);
+    }
+
+    private void closeUnused() {
+        authors.closeUnused(UNUSED_MAX);
+        workshop.compiler().closeUnused(UNUSED_MAX);
     }
 
     /// Prepares the first verdict on a problem in the background. Call this when somebody opens the
@@ -107,6 +136,30 @@ public final class Judge implements AutoCloseable {
     /// @return done when the problem is prepared, or can't be
     public Future<?> prepare(Problem problem, Language language) {
         return preparation.begin(problem, language);
+    }
+
+    /// Compiles a saved draft in the background, so that submitting it doesn't have to. Returns
+    /// immediately.
+    ///
+    /// @param owner as in [Progress#owner]
+    /// @return done when this draft or a newer one is compiled, or can't be
+    public Future<?> prepare(Problem problem, Submission draft, String owner) {
+        var _ = prepare(problem, draft.language());
+        drafts.put(owner, () -> compile(problem, draft, owner));
+        return background.submit(
+                () -> Optional.ofNullable(drafts.remove(owner)).ifPresent(Runnable::run));
+    }
+
+    private void compile(Problem problem, Submission draft, String owner) {
+        LanguageSupport language = Objects.requireNonNull(languages.get(draft.language()));
+        try (var _ = workshop.aside();
+                Compilations.Shared program = compilations.of(owner, language, problem, draft)) {
+            var _ = program.compile();
+        } catch (IOException e) { // a submission will report this
+            LOG.debug("a draft could not be compiled: {}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /// Waits its turn, then judges.
@@ -210,6 +263,8 @@ public final class Judge implements AutoCloseable {
     /// The workshop stays open.
     @Override
     public void close() {
+        background.shutdownNow();
+        compilations.close();
         preparation.close();
         authors.close();
     }

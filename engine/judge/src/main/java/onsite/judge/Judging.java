@@ -41,6 +41,8 @@ final class Judging {
     private final SecondLook secondLook;
     private final QuadraticTime quadraticTime;
     private final Bans bans;
+    private final QuickRuns quickRuns;
+    private final Compilations compilations;
     private final String sandbox;
 
     Judging(
@@ -51,6 +53,8 @@ final class Judging {
             CpuLimits cpuLimits,
             AcceptedSolutions reference,
             Explanations explanations,
+            QuickRuns quickRuns,
+            Compilations compilations,
             String sandbox) {
         this.languages = languages;
         this.runner = runner;
@@ -62,6 +66,8 @@ final class Judging {
         this.secondLook = new SecondLook(cpuLimits, explanations);
         this.quadraticTime = new QuadraticTime(explanations);
         this.bans = new Bans(reference, new ExtraMemory(runner));
+        this.quickRuns = quickRuns;
+        this.compilations = compilations;
         this.sandbox = sandbox;
     }
 
@@ -128,22 +134,20 @@ final class Judging {
         List<TestCase> cases = cases(task.problem(), submission.language(), task.scope());
         task.progress().compiling();
         long compileBegan = System.nanoTime();
-        Compilation<Program> compilation =
-                support.compile(
-                        ForeignLetters.replaced(
-                                KnownSignatures.adapted(task.problem(), submission),
-                                task.problem().signature()),
-                        task.problem().signature());
-        var compiled = Duration.ofNanos(System.nanoTime() - compileBegan);
-        return switch (compilation) {
-            case Compilation.Rejected(List<CompilerMessage> messages) ->
-                    rejected(submission, messages, cases.size(), compiled, began);
-            case Compilation.Done(Program program) -> {
-                try (program) {
-                    yield run(task, program, cases, compiled, began);
-                }
-            }
-        };
+        try (Compilations.Shared shared =
+                task.verdictOnly()
+                        ? Compilations.unshared(support, task.problem(), submission)
+                        : compilations.of(
+                                task.progress().owner(), support, task.problem(), submission)) {
+            Compilation<Program> compilation = shared.compile();
+            var compiled = Duration.ofNanos(System.nanoTime() - compileBegan);
+            return switch (compilation) {
+                case Compilation.Rejected(List<CompilerMessage> messages) ->
+                        rejected(submission, messages, cases.size(), compiled, began);
+                case Compilation.Done(Program program) ->
+                        run(task, program, cases, compiled, began);
+            };
+        }
     }
 
     private List<TestCase> cases(Problem problem, Language language, Scope scope)
@@ -226,7 +230,7 @@ final class Judging {
             complexity = complexity.isPresent() ? complexity : explanations.glance(judged);
             if (!task.verdictOnly() && explanations.hasMoreToSay(conclusion, complexity)) {
                 task.place().explain(judgement(judged, complexity, timings));
-                complexity = explanations.explain(judged, complexity);
+                complexity = explanations.explain(judged, complexity, task.progress());
             }
         } else if (conclusion.verdict() == Verdict.WRONG_ANSWER
                 && !conclusion.failed().isEmpty()
@@ -248,22 +252,69 @@ final class Judging {
         Language language = task.submission().language();
         Limits limits = limitsOf(problem, task.cpuLimit());
         Duration killedAt = killedAt(task.cpuLimit());
-        var conclusion = new Conclusion(problem, language, checker, task.cpuLimit());
-        RunLog log =
-                runner.run(
-                        program,
-                        limits,
-                        killedAt,
-                        cases.stream().map(TestCase::input).toList(),
-                        (test, outcome) -> {
-                            task.progress().tested(test + 1, cases.size());
-                            return !task.verdictOnly()
-                                    || !conclusion.isFailure(cases.get(test), outcome);
-                        });
-        conclusion.take(cases, log);
+        var run = new QuickRuns.Run(problem, task.submission(), program, limits, killedAt, cases);
+        Optional<Concluded> quick = task.limitIsGiven() ? Optional.empty() : quickly(task, run);
+        Concluded found =
+                quick.isPresent()
+                        ? quick.get()
+                        : concluded(
+                                task,
+                                cases,
+                                runner.run(
+                                        program,
+                                        limits,
+                                        killedAt,
+                                        cases.stream().map(TestCase::input).toList(),
+                                        listener(task, cases)));
         var repetition = new Repetition(runner, program, language, limits, killedAt);
         return new Explanations.Judged(
-                problem, task.submission(), program, cases, log, conclusion, repetition);
+                problem,
+                task.submission(),
+                program,
+                cases,
+                found.log(),
+                found.conclusion(),
+                repetition);
+    }
+
+    private record Concluded(RunLog log, Conclusion conclusion) {}
+
+    private Optional<Concluded> quickly(Task task, QuickRuns.Run run)
+            throws IOException, InterruptedException, PackageFault {
+        List<TestCase> cases = run.cases();
+        Optional<SplitRun> split = task.verdictOnly() ? Optional.empty() : quickRuns.split(run);
+        Optional<RunLog> log =
+                split.isPresent()
+                        ? split.get().run(done -> task.progress().tested(done, cases.size()))
+                        : quickRuns.withoutOptimizer(run, listener(task, cases));
+        if (log.isEmpty()) {
+            return Optional.empty();
+        }
+        Concluded found = concluded(task, cases, log.get());
+        List<TestCase> failed = found.conclusion().failed();
+        return split.isEmpty() || failed.isEmpty() || split.get().isBeforeSplit(failed.getFirst())
+                ? Optional.of(found)
+                : Optional.empty();
+    }
+
+    private Runner.Listener listener(Task task, List<TestCase> cases) {
+        Conclusion conclusion = conclusion(task);
+        return (test, outcome) -> {
+            task.progress().tested(test + 1, cases.size());
+            return !task.verdictOnly() || !conclusion.isFailure(cases.get(test), outcome);
+        };
+    }
+
+    private Concluded concluded(Task task, List<TestCase> cases, RunLog log)
+            throws IOException, InterruptedException, PackageFault {
+        Conclusion conclusion = conclusion(task);
+        conclusion.take(cases, log);
+        return new Concluded(log, conclusion);
+    }
+
+    private Conclusion conclusion(Task task) {
+        return new Conclusion(
+                task.problem(), task.submission().language(), checker, task.cpuLimit());
     }
 
     private Judgement judgement(

@@ -1,6 +1,7 @@
 package onsite.judge;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -13,6 +14,7 @@ import onsite.judge.tests.PackageFault;
 import onsite.judge.tests.TestCase;
 import onsite.judge.tests.TestSets;
 import onsite.workshop.Workshop;
+import onsite.workshop.run.Runner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +31,7 @@ final class Preparation implements AutoCloseable {
     private final Authors authors;
     private final AcceptedSolutions solutions;
     private final CpuLimits limits;
+    private final Runner runner;
     private final LinkedBlockingDeque<Runnable> waiting =
             new LinkedBlockingDeque<>() {
                 @Override
@@ -50,12 +53,14 @@ final class Preparation implements AutoCloseable {
             TestSets tests,
             Authors authors,
             AcceptedSolutions solutions,
-            CpuLimits limits) {
+            CpuLimits limits,
+            Runner runner) {
         this.workshop = workshop;
         this.tests = tests;
         this.authors = authors;
         this.solutions = solutions;
         this.limits = limits;
+        this.runner = runner;
     }
 
     /// Returns immediately.
@@ -82,7 +87,9 @@ final class Preparation implements AutoCloseable {
             throws IOException, InterruptedException, PackageFault {
         TestCase first;
         try (var _ = workshop.aside()) {
-            first = tests.of(problem).getFirst();
+            List<TestCase> cases = tests.of(problem, language);
+            first = cases.getFirst();
+            runner.prepare(problem.signature(), cases.stream().map(TestCase::input).toList());
         }
         try (var _ = workshop.aside()) {
             authors.ask(problem, author -> author.valid(first.input()));

@@ -23,4 +23,9 @@ public record ProblemGrader(Problem problem, Supplier<Judge> judge) implements G
     public void prepare(Language language) {
         var _ = judge.get().prepare(problem, language);
     }
+
+    @Override
+    public void prepare(Submission draft, String owner) {
+        var _ = judge.get().prepare(problem, draft, owner);
+    }
 }

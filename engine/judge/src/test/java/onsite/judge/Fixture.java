@@ -18,6 +18,7 @@ import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.workshop.Workshop;
 import onsite.workshop.WorkshopSettings;
+import onsite.workshop.language.LanguageSupport;
 
 /// One judge for all tests of this module, on the project's own packages. Its cache lies under
 /// `target`.
@@ -74,6 +75,13 @@ final class Fixture {
 
     static Workshop workshop() {
         return WORKSHOP;
+    }
+
+    static LanguageSupport support(Language language) {
+        return WORKSHOP.languages().stream()
+                .filter(each -> each.language() == language)
+                .findFirst()
+                .orElseThrow();
     }
 
     /// Skips the test if the language is missing. In CI, that's a failure.

@@ -31,7 +31,7 @@ public final class OpenLanguages implements AutoCloseable {
         sandbox = Sandboxes.open(cache, libraries, new ArrayList<>());
         var jdk = new JavaToolchain(sandbox, libraries, cache);
         jdk.train();
-        compiler = new CompileWorkers(jdk, 1);
+        compiler = new CompileWorkers(jdk, 1, true);
         authors = new Authors(compiler, jdk);
         languages =
                 List.of(

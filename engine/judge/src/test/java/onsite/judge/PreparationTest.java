@@ -51,7 +51,10 @@ class PreparationTest {
         Judgement judgement = judged(problem(Limits.DEFAULT));
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
-        assertThat(cached()).extracting(PreparationTest::folder).containsExactly("tests");
+        assertThat(cached())
+                .extracting(PreparationTest::folder)
+                .contains("tests")
+                .doesNotContain("limits");
     }
 
     @Test
@@ -72,7 +75,9 @@ class PreparationTest {
                                         limits.bans())));
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
-        assertThat(cached()).hasSize(2);
+        assertThat(cached())
+                .extracting(PreparationTest::folder)
+                .containsOnlyOnce("tests", "limits");
     }
 
     private Judgement judged(Problem problem) throws InterruptedException {

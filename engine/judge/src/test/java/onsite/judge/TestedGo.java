@@ -33,6 +33,9 @@ final class TestedGo {
 
     static WorkshopSettings settings(int workers) {
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache().toString()));
-        return new WorkshopSettings(cache(), workers).withToolchains(toolchains).withGo(NAMED);
+        return new WorkshopSettings(cache(), workers)
+                .withToolchains(toolchains)
+                .withGo(NAMED)
+                .forOnePerson();
     }
 }

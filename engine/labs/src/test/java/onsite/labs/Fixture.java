@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Optional;
 import onsite.exercise.Language;
 import onsite.exercise.Slug;
 import onsite.workshop.Workshop;
@@ -36,12 +35,10 @@ public final class Fixture {
         try {
             Workshop workshop =
                     Workshop.open(
-                            new WorkshopSettings(
-                                    cache,
-                                    toolchains,
-                                    1,
-                                    Optional.of(Language.JAVA),
-                                    Optional.empty()));
+                            WorkshopSettings.in(cache)
+                                    .withToolchains(toolchains)
+                                    .forOneIn(Language.JAVA)
+                                    .forOnePerson());
             Runtime.getRuntime().addShutdownHook(new Thread(workshop::close));
             return workshop;
         } catch (IOException e) {

@@ -67,7 +67,8 @@ public final class Workshop implements AutoCloseable {
         int warm = settings.only().isPresent() ? 0 : settings.workers();
         this.jdk = new JavaToolchain(sandbox, libraries, toolchains);
         jdk.train();
-        this.compiler = new CompileWorkers(jdk, settings.only().isPresent() ? 1 : 2);
+        this.compiler =
+                new CompileWorkers(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
         this.java = new JavaSupport(jdk, compiler, warm);
         this.python = new PythonSupport(sandbox, libraries, toolchains, warm);
         this.go = new GoSupport(sandbox, libraries, toolchains, cache, settings.go());
@@ -143,6 +144,11 @@ public final class Workshop implements AutoCloseable {
         return verdicts.someoneWaits()
                 || tools.patient().someoneWaits()
                 || tools.explaining().someoneWaits();
+    }
+
+    /// Whether a worker has nothing to do.
+    public boolean isCoreFree() {
+        return verdicts.isOneFree();
     }
 
     /// Such as `bubblewrap+cgroup1`.

@@ -11,8 +11,14 @@ import onsite.exercise.Language;
 /// @param only the language of the only submission that will be judged; nothing else is started,
 ///   and nothing in advance
 /// @param go the Go to use, its folder or its program; the newest that is found if none is named
+/// @param onePerson whether all code is the same person's, so that a compiler may keep its state
 public record WorkshopSettings(
-        Path cacheDir, Path toolchains, int workers, Optional<Language> only, Optional<Path> go) {
+        Path cacheDir,
+        Path toolchains,
+        int workers,
+        Optional<Language> only,
+        Optional<Path> go,
+        boolean onePerson) {
     public WorkshopSettings {
         if (workers < 1) {
             throw new IllegalArgumentException("a judge needs at least one worker, not " + workers);
@@ -20,7 +26,7 @@ public record WorkshopSettings(
     }
 
     public WorkshopSettings(Path cacheDir, int workers) {
-        this(cacheDir, cacheDir, workers, Optional.empty(), Optional.empty());
+        this(cacheDir, cacheDir, workers, Optional.empty(), Optional.empty(), false);
     }
 
     /// One worker for each core.
@@ -29,14 +35,22 @@ public record WorkshopSettings(
     }
 
     public WorkshopSettings withGo(Optional<Path> named) {
-        return new WorkshopSettings(cacheDir, toolchains, workers, only, named);
+        return new WorkshopSettings(cacheDir, toolchains, workers, only, named, onePerson);
     }
 
     public WorkshopSettings withToolchains(Path folder) {
-        return new WorkshopSettings(cacheDir, folder, workers, only, go);
+        return new WorkshopSettings(cacheDir, folder, workers, only, go, onePerson);
+    }
+
+    public WorkshopSettings withWorkers(int count) {
+        return new WorkshopSettings(cacheDir, toolchains, count, only, go, onePerson);
+    }
+
+    public WorkshopSettings forOnePerson() {
+        return new WorkshopSettings(cacheDir, toolchains, workers, only, go, true);
     }
 
     public WorkshopSettings forOneIn(Language language) {
-        return new WorkshopSettings(cacheDir, toolchains, 1, Optional.of(language), go);
+        return new WorkshopSettings(cacheDir, toolchains, 1, Optional.of(language), go, onePerson);
     }
 }

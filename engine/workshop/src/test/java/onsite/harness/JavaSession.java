@@ -74,7 +74,7 @@ final class JavaSession {
     }
 
     private static String classes(Map<String, String> files) throws IOException {
-        try (var compiler = new JavaSources()) {
+        try (var compiler = new JavaSources(false)) {
             JavaSources.Result result = compiler.compile(files, JavaSources.Mode.SOLUTION);
             assertThat(result.messages()).isEmpty();
             return JavaProgram.lines(result.classes());

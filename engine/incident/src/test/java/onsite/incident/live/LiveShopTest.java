@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import onsite.exercise.Language;
@@ -32,8 +31,7 @@ class LiveShopTest {
         Path cache = Path.of("target/workshop").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         return Workshop.open(
-                new WorkshopSettings(
-                        cache, toolchains, 1, Optional.of(Language.JAVA), Optional.empty()));
+                WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.JAVA));
     }
 
     private static void await(LiveShop shop, BooleanSupplier condition)

@@ -14,7 +14,6 @@ import onsite.exercise.Judgement.MeasuredMemory;
 import onsite.exercise.Judgement.MeasuredMemory.Kind;
 import onsite.exercise.Problem;
 import onsite.judge.explain.HeapWeighing.Weighed;
-import onsite.judge.tests.Authors;
 import onsite.judge.tests.PackageFault;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
@@ -45,9 +44,9 @@ public final class MemoryMeter {
     private final Duration budget;
 
     /// @param budget CPU time
-    public MemoryMeter(Authors authors, Runner runner, Duration budget) {
+    public MemoryMeter(SmallerInputs smaller, Runner runner, Duration budget) {
         this.runner = runner;
-        this.smaller = new SmallerInputs(authors);
+        this.smaller = smaller;
         this.budget = budget;
     }
 

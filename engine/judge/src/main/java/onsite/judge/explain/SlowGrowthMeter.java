@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Problem;
-import onsite.judge.tests.Authors;
 import onsite.judge.tests.PackageFault;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
@@ -35,8 +34,8 @@ public final class SlowGrowthMeter {
     private final Duration budget;
 
     /// @param budget CPU time
-    public SlowGrowthMeter(Authors authors, Runner runner, Duration budget) {
-        this.smaller = new SmallerInputs(authors);
+    public SlowGrowthMeter(SmallerInputs smaller, Runner runner, Duration budget) {
+        this.smaller = smaller;
         this.runner = runner;
         this.budget = budget;
     }

@@ -9,13 +9,21 @@ import onsite.exercise.Problem;
 import onsite.judge.tests.Authors;
 import onsite.judge.tests.PackageFault;
 import onsite.judge.tests.TestCase;
+import onsite.judge.tests.TestSets;
 
 /// Inputs of a scale family at sizes below its own, which the package's generator makes on demand.
-record SmallerInputs(Authors authors) {
+/// They're stored, because starting the generator takes longer than measuring.
+public record SmallerInputs(Authors authors, TestSets sets) {
 
     /// @param family in ascending order of size
     /// @return tests without answers, ascending; fewer where there is no smaller size
     List<TestCase> of(Problem problem, List<TestCase> family, int count)
+            throws IOException, InterruptedException, PackageFault {
+        String name = family.getFirst().name() + " " + step(family) + " " + count;
+        return sets.stored(problem, name, () -> made(problem, family, count));
+    }
+
+    private List<TestCase> made(Problem problem, List<TestCase> family, int count)
             throws IOException, InterruptedException, PackageFault {
         var tests = new ArrayList<TestCase>();
         String name = family.getFirst().family();

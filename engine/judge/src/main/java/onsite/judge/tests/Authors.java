@@ -1,6 +1,7 @@
 package onsite.judge.tests;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,9 @@ public final class Authors implements AutoCloseable {
     private static final class Place {
         private @Nullable Author author;
 
-        /// It was givenUp up for another package.
+        private volatile long askedAt = System.nanoTime();
+
+        /// It was given up for another package, or because nobody asked it.
         private boolean givenUp;
 
         void close() {
@@ -81,6 +84,7 @@ public final class Authors implements AutoCloseable {
         Place eldest = null;
         synchronized (places) {
             place = places.computeIfAbsent(key, missing -> new Place());
+            place.askedAt = System.nanoTime();
             if (places.size() > RUNNING_MAX) {
                 var first = places.entrySet().iterator();
                 eldest = first.next().getValue();
@@ -91,6 +95,19 @@ public final class Authors implements AutoCloseable {
             giveUp(eldest);
         }
         return place;
+    }
+
+    /// Ends the authors that nobody has asked for so long. Each takes 100 MB or more.
+    public void closeUnused(Duration time) {
+        List<Place> unused;
+        synchronized (places) {
+            unused =
+                    places.values().stream()
+                            .filter(place -> System.nanoTime() - place.askedAt > time.toNanos())
+                            .toList();
+            places.values().removeAll(unused);
+        }
+        unused.forEach(Authors::giveUp);
     }
 
     private static void giveUp(Place place) {

@@ -128,6 +128,11 @@ public final class CpuLimits {
         }
     }
 
+    /// The same as far as it has been measured. Never measures.
+    public OptionalLong measuredMicros(Problem problem, Language language) throws IOException {
+        return measurements(key(problem, language)).stream().mapToLong(Long::longValue).min();
+    }
+
     /// Measures the reference once more, unless that has been done often enough.
     public void refine(Problem problem, Language language)
             throws IOException, InterruptedException, PackageFault {

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,6 +44,7 @@ public final class TestSets {
     private static final int ANSWER_CHARACTERS_MAX = 5_000;
 
     private final Path folder;
+    private final Path extras;
     private final String harness;
     private final Authors authors;
     private final Reference reference;
@@ -53,6 +55,7 @@ public final class TestSets {
     public TestSets(Path cache, String harness, Authors authors, Reference reference)
             throws IOException {
         this.folder = Files.createDirectories(cache.resolve("tests"));
+        this.extras = Files.createDirectories(cache.resolve("extra-tests"));
         this.harness = harness;
         this.authors = authors;
         this.reference = reference;
@@ -63,7 +66,7 @@ public final class TestSets {
     /// @throws PackageFault if they can't be made; the message says why
     public List<TestCase> of(Problem problem)
             throws IOException, InterruptedException, PackageFault {
-        String key = problem.slug() + "-" + problem.version() + "-" + harness;
+        String key = key(problem);
         List<TestCase> known = remembered(key);
         if (known != null) {
             return known;
@@ -121,6 +124,34 @@ public final class TestSets {
                 .toList();
     }
 
+    /// Makes tests that aren't part of a verdict.
+    public interface Maker {
+        List<TestCase> make() throws IOException, InterruptedException, PackageFault;
+    }
+
+    /// Further tests that are made once for each package version, and then read from disk.
+    public List<TestCase> stored(Problem problem, String name, Maker maker)
+            throws IOException, InterruptedException, PackageFault {
+        Path file =
+                extras.resolve(
+                        key(problem)
+                                + "-"
+                                + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
+                                + ".gz");
+        try {
+            return read(file);
+        } catch (IOException _) { // missing or damaged
+            List<TestCase> tests = maker.make();
+            write(tests, file);
+            deleteOthers(problem, file);
+            return tests;
+        }
+    }
+
+    private String key(Problem problem) {
+        return problem.slug() + "-" + problem.version() + "-" + harness;
+    }
+
     private static Collection<List<TestCase>> families(List<TestCase> tests) {
         Map<String, List<TestCase>> families = new LinkedHashMap<>();
         for (TestCase test : tests) {
@@ -169,12 +200,12 @@ public final class TestSets {
     }
 
     /// Deletes the tests of other versions, which take a megabyte each.
-    private static void deleteOthers(Problem problem, Path file) throws IOException {
+    private void deleteOthers(Problem problem, Path file) throws IOException {
         String version = "-[0-9a-f]{" + problem.version().length() + "}(-harness.*)?\\.gz";
         try (Stream<Path> files = Files.list(file.resolveSibling("."))) {
             for (Path other : files.toList()) {
                 String name = other.getFileName().toString();
-                if (name.matches(problem.slug() + version) && !other.endsWith(file.getFileName())) {
+                if (name.matches(problem.slug() + version) && !name.startsWith(key(problem))) {
                     Files.deleteIfExists(other);
                 }
             }

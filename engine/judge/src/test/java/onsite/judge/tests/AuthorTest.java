@@ -26,7 +26,7 @@ class AuthorTest {
         var libraries = new SharedLibraries(cache);
         try (var sandbox = Sandboxes.open(cache, libraries, new ArrayList<>())) {
             var jdk = new JavaToolchain(sandbox, libraries, cache);
-            try (var compiler = new CompileWorkers(jdk, 1);
+            try (var compiler = new CompileWorkers(jdk, 1, true);
                     var authors = new Authors(compiler, jdk)) {
                 assertThatThrownBy(() -> authors.ask(TWO_SUM, author -> author.tests(1_000)))
                         .isInstanceOf(PackageFault.class)

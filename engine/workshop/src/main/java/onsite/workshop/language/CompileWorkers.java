@@ -8,6 +8,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -33,13 +34,14 @@ public final class CompileWorkers implements AutoCloseable {
     private static final int REPLY_CHARACTERS_MAX = 64 << 20;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final JavaToolchain jdk;
+    private final WarmPool.Starter starter;
 
     /// Who worked last comes first, so that others start only when they are needed.
     private final LinkedBlockingDeque<Slot> idle = new LinkedBlockingDeque<>();
 
-    public CompileWorkers(JavaToolchain jdk, int size) {
-        this.jdk = jdk;
+    /// @param forOnePerson lets javac keep its symbols between compilations
+    public CompileWorkers(JavaToolchain jdk, int size, boolean forOnePerson) {
+        this.starter = () -> jdk.startCompileWorker(forOnePerson);
         for (int i = 0; i < size; i++) {
             idle.add(new Slot());
         }
@@ -67,6 +69,16 @@ public final class CompileWorkers implements AutoCloseable {
             slot.worker();
         } finally {
             idle.push(slot);
+        }
+    }
+
+    /// Ends the workers that haven't compiled for so long, except the one that compiled last.
+    public void closeUnused(Duration time) {
+        for (Slot slot : idle.stream().skip(1).toList()) {
+            if (System.nanoTime() - slot.usedAt > time.toNanos() && idle.remove(slot)) {
+                slot.discard();
+                idle.addLast(slot);
+            }
         }
     }
 
@@ -118,8 +130,10 @@ public final class CompileWorkers implements AutoCloseable {
     /// A place for one worker. Held by one thread at a time.
     private final class Slot {
         private @Nullable Worker worker;
+        private volatile long usedAt = System.nanoTime();
 
         Worker worker() throws IOException {
+            usedAt = System.nanoTime();
             Worker current = worker;
             if (current != null
                     && (current.compilations >= COMPILATIONS_MAX || !current.process.isAlive())) {
@@ -136,12 +150,12 @@ public final class CompileWorkers implements AutoCloseable {
         private SandboxedProcess started() throws IOException {
             for (int attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
                 try {
-                    return WarmPool.startReady(jdk::startCompileWorker, "javac");
+                    return WarmPool.startReady(starter, "javac");
                 } catch (IOException e) {
                     LOG.debug("a compile worker did not start: {}", e.getMessage());
                 }
             }
-            return WarmPool.startReady(jdk::startCompileWorker, "javac");
+            return WarmPool.startReady(starter, "javac");
         }
 
         void discard() {

@@ -14,12 +14,21 @@ public final class JavaProgram implements Program {
     private final Map<String, byte[]> classes;
     private final Signature signature;
     private final WarmPool pool;
+    private final WarmPool plain;
 
     /// @param classes bytes by binary name
-    JavaProgram(Map<String, byte[]> classes, Signature signature, WarmPool pool) {
+    /// @param plain JVMs without the optimizing compiler
+    JavaProgram(Map<String, byte[]> classes, Signature signature, WarmPool pool, WarmPool plain) {
         this.classes = new TreeMap<>(classes);
         this.signature = signature;
         this.pool = pool;
+        this.plain = plain;
+    }
+
+    /// The same program in a JVM without the optimizing compiler. A short run takes about half the
+    /// CPU time there, but a hot loop can take several times as long.
+    public JavaProgram withoutOptimizer() {
+        return new JavaProgram(classes, signature, plain, plain);
     }
 
     @Override

@@ -18,13 +18,18 @@ public final class JavaSupport implements LanguageSupport {
 
     private final JavaToolchain jdk;
     private final CompileWorkers compiler;
-    private final WarmPool pool;
+    private final WarmPool optimizing;
+    private final WarmPool plain;
+    private final int warm;
 
     /// @param warm how many run workers wait for submissions; 0 starts each one on demand
     public JavaSupport(JavaToolchain jdk, CompileWorkers compiler, int warm) {
         this.jdk = jdk;
         this.compiler = compiler;
-        this.pool = new WarmPool("Java", warm, jdk::startRunWorker);
+        this.warm = warm;
+        this.optimizing =
+                new WarmPool("Java", Math.min(1, warm), limits -> jdk.startRunWorker(limits, true));
+        this.plain = new WarmPool("Java", warm, limits -> jdk.startRunWorker(limits, false));
     }
 
     @Override
@@ -57,7 +62,7 @@ public final class JavaSupport implements LanguageSupport {
         return switch (compiler.compile(CompileWorkers.Mode.SOLUTION, files)) {
             case CompileWorkers.Rejected(var messages) -> new Compilation.Rejected<>(messages);
             case CompileWorkers.Compiled(Map<String, byte[]> classes) ->
-                    new Compilation.Done<>(new JavaProgram(classes, signature, pool));
+                    new Compilation.Done<>(new JavaProgram(classes, signature, optimizing, plain));
         };
     }
 
@@ -99,11 +104,15 @@ public final class JavaSupport implements LanguageSupport {
 
     @Override
     public void warmUp() throws IOException, InterruptedException {
-        pool.warmUp();
+        plain.warmUp();
+        if (warm > 0) {
+            optimizing.warmUp();
+        }
     }
 
     @Override
     public void close() {
-        pool.close();
+        plain.close();
+        optimizing.close();
     }
 }

@@ -30,6 +30,7 @@ public final class JavaToolchain {
     private static final long AUTHOR_HEAP_BYTES = 512L << 20;
     private static final int THREADS_OF_A_JVM = 40;
     private static final String RUN_WORKER = "RunWorker";
+    private static final String COMPILE_WORKER = "CompileWorker";
 
     private final Path home = Path.of(System.getProperty("java.home"));
     private final Sandbox sandbox;
@@ -95,7 +96,9 @@ public final class JavaToolchain {
     /// reader for each submission, which takes a fifth of the total time for a small one. The heap
     /// starts at its full size, and only the part in use takes memory. While a heap grows, its
     /// young generation is so small that most tests have to wait for the garbage collector.
-    SandboxedProcess startRunWorker(Limits limits) throws IOException {
+    ///
+    /// @param optimizes whether it has the optimizing JIT compiler, C2
+    SandboxedProcess startRunWorker(Limits limits, boolean optimizes) throws IOException {
         return sandbox.start(
                 confinement(
                         RUN_WORKER,
@@ -103,23 +106,26 @@ public final class JavaToolchain {
                                 "-Xmx" + limits.memoryBytes(),
                                 "-Xms" + limits.memoryBytes(),
                                 "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=" + (optimizes ? 4 : 1),
                                 "-XX:+IgnoreUnrecognizedVMOptions",
                                 "-XX:+UnlockDiagnosticVMOptions",
                                 "-XX:-AOTReplayTraining",
                                 "-XX:MaxDirectMemorySize=64m",
                                 "-XX:MaxMetaspaceSize=96m"),
+                        Files.exists(archive(RUN_WORKER)) ? List.of() : List.of("rehearse"),
                         limits.memoryBytes() + OVERHEAD_BYTES,
                         limits.processes() + THREADS_OF_A_JVM));
     }
 
-    SandboxedProcess startCompileWorker() throws IOException {
+    SandboxedProcess startCompileWorker(boolean keepsSymbols) throws IOException {
         return sandbox.start(
                 confinement(
-                        "CompileWorker",
+                        COMPILE_WORKER,
                         List.of(
                                 "-Xmx" + COMPILER_HEAP_BYTES,
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1"),
+                        keepsSymbols ? List.of("keep") : List.of(),
                         COMPILER_HEAP_BYTES + OVERHEAD_BYTES,
                         THREADS_OF_A_JVM));
     }
@@ -135,27 +141,29 @@ public final class JavaToolchain {
                                                 "-Xmx" + AUTHOR_HEAP_BYTES,
                                                 "-XX:+UseSerialGC",
                                                 "-XX:TieredStopAtLevel=1"),
+                                        List.of(),
                                         AUTHOR_HEAP_BYTES + OVERHEAD_BYTES,
                                         THREADS_OF_A_JVM)),
                 "test author's");
     }
 
     private Confinement confinement(
-            String worker, List<String> options, long memoryBytes, int processes)
+            String worker,
+            List<String> options,
+            List<String> arguments,
+            long memoryBytes,
+            int processes)
             throws IOException {
         var command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
         command.addAll(options);
         command.addAll(commonOptions());
         Path archive = archive(worker);
-        boolean linked = Files.exists(archive);
-        if (linked) {
+        if (Files.exists(archive)) {
             command.add("-XX:AOTCache=" + archive);
             command.add("-Xlog:disable");
         }
         command.addAll(mainClass(harness, worker));
-        if (!linked && worker.equals(RUN_WORKER)) {
-            command.add("rehearse");
-        }
+        command.addAll(arguments);
         return new Confinement(
                 command,
                 mounts(),
@@ -185,7 +193,13 @@ public final class JavaToolchain {
     }
 
     private static List<String> mainClass(Path folder, String worker) {
-        return List.of("-cp", folder.resolve("harness.jar").toString(), "onsite.harness." + worker);
+        var words = new ArrayList<String>();
+        if (worker.equals(COMPILE_WORKER)) {
+            words.add("--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED");
+        }
+        words.addAll(List.of("-cp", folder.resolve("harness.jar").toString()));
+        words.add("onsite.harness." + worker);
+        return words;
     }
 
     private Path archive(String worker) {
@@ -199,7 +213,7 @@ public final class JavaToolchain {
         try (var executor =
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofPlatform().daemon().name("training-", 1).factory())) {
-            for (String worker : List.of(RUN_WORKER, "CompileWorker", "AuthorWorker")) {
+            for (String worker : List.of(RUN_WORKER, COMPILE_WORKER, "AuthorWorker")) {
                 executor.execute(() -> train(worker));
             }
         }

@@ -48,7 +48,8 @@ public final class PythonSupport implements LanguageSupport {
     /// @param harness as bytecode, if it could be compiled
     private record Installation(Toolchain toolchain, List<Mount> mounts, Path harness) {
         static final Installation MISSING =
-                new Installation(Toolchain.missing(Language.PYTHON, ADVICE), List.of(), Path.of(""));
+                new Installation(
+                        Toolchain.missing(Language.PYTHON, ADVICE), List.of(), Path.of(""));
     }
 
     /// @param warm how many interpreters wait for submissions; 0 starts each one on demand

@@ -11,8 +11,8 @@
 /// - Add a constant to [onsite.exercise.Language].
 /// - Implement [LanguageSupport], and add it to the list in [onsite.workshop.Workshop].
 /// - Write the starter code, and add it to [Starters].
-/// - Write a harness that reads the tests, calls the submission and writes its answers. [onsite.workshop.wire]
-///   describes their format.
+/// - Write a harness that reads the tests, calls the submission and writes its answers.
+///   [onsite.workshop.wire] describes their format.
 /// - Add an accepted solution to every problem.
 ///
 /// To test another version of Go, name its folder: `mvn -pl engine/judge -am test

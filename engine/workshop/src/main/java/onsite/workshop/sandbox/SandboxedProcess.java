@@ -58,6 +58,11 @@ public final class SandboxedProcess implements AutoCloseable {
         return group.memoryBytesMax();
     }
 
+    /// Lets everything else on this machine go first.
+    public void lowerPriority() {
+        Priority.lower(process.toHandle());
+    }
+
     public boolean isAlive() {
         return process.isAlive();
     }

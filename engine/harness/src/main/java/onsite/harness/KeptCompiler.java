@@ -1,0 +1,74 @@
+package onsite.harness;
+
+import java.io.Writer;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+
+/// A javac that keeps the JDK's symbols from one compilation to the next, as jshell's does. That
+/// saves more than half of a small compilation.
+///
+/// It's javac's internal `JavacTaskPool`, which only reflection can reach, and only in a JVM that
+/// was started with `--add-exports`.
+final class KeptCompiler {
+    private static final String POOL = "com.sun.tools.javac.api.JavacTaskPool";
+
+    private final Object pool;
+    private final Method getTask;
+    private final Object worker;
+
+    private KeptCompiler() throws ReflectiveOperationException {
+        Class<?> type = Class.forName(POOL);
+        Class<?> workerType = Class.forName(POOL + "$Worker");
+        this.pool = type.getConstructor(int.class).newInstance(1);
+        this.getTask =
+                Arrays.stream(type.getMethods())
+                        .filter(method -> method.getName().equals("getTask"))
+                        .findFirst()
+                        .orElseThrow(NoSuchMethodException::new);
+        this.worker =
+                Proxy.newProxyInstance(
+                        workerType.getClassLoader(),
+                        new Class<?>[] {workerType},
+                        (_, _, arguments) ->
+                                ((JavaCompiler.CompilationTask)
+                                                Objects.requireNonNull(arguments)[0])
+                                        .call());
+    }
+
+    /// Empty if this JVM doesn't allow it.
+    static Optional<KeptCompiler> open() {
+        try {
+            return Optional.of(new KeptCompiler());
+        } catch (ReflectiveOperationException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// @param files always the same one, because javac keeps writing through the first
+    /// @return false if anything at all went wrong; then ask a fresh compiler why
+    boolean compiles(JavaFileManager files, List<String> options, List<JavaFileObject> sources) {
+        try {
+            var unread = new DiagnosticCollector<JavaFileObject>();
+            return (Boolean)
+                    getTask.invoke(
+                            pool,
+                            Writer.nullWriter(),
+                            files,
+                            unread,
+                            options,
+                            null,
+                            sources,
+                            worker);
+        } catch (ReflectiveOperationException | IllegalArgumentException _) {
+            return false;
+        }
+    }
+}

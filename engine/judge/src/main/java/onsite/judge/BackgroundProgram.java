@@ -1,0 +1,54 @@
+package onsite.judge;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import onsite.exercise.Limits;
+import onsite.exercise.Progress;
+import onsite.exercise.Signature;
+import onsite.workshop.language.Program;
+import onsite.workshop.sandbox.SandboxedProcess;
+
+/// A program that is only measured. It's killed when nobody wants the result anymore, and has the
+/// lowest priority unless somebody waits for it. Closing it does nothing.
+final class BackgroundProgram implements Program {
+    private final Program program;
+    private final boolean isAwaited;
+    private final CompletableFuture<?> abandoned;
+
+    BackgroundProgram(Program program, Progress progress) {
+        this.program = program;
+        this.isAwaited = progress.awaitsMeasurements();
+        this.abandoned = progress.abandoned();
+    }
+
+    /// If so, whatever was measured is incomplete.
+    boolean isAbandoned() {
+        return abandoned.isDone();
+    }
+
+    @Override
+    public SandboxedProcess start(Limits limits) throws IOException, InterruptedException {
+        if (isAbandoned()) {
+            throw new IOException("the measurement was abandoned");
+        }
+        SandboxedProcess process = program.start(limits);
+        var _ = abandoned.thenRun(process::kill);
+        if (!isAwaited) {
+            process.lowerPriority();
+        }
+        return process;
+    }
+
+    @Override
+    public Signature signature() {
+        return program.signature();
+    }
+
+    @Override
+    public String header(String nonce) {
+        return program.header(nonce);
+    }
+
+    @Override
+    public void close() {}
+}

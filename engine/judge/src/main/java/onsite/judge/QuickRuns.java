@@ -1,0 +1,120 @@
+package onsite.judge;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import onsite.exercise.Language;
+import onsite.exercise.Limits;
+import onsite.exercise.Problem;
+import onsite.exercise.Submission;
+import onsite.judge.source.SharedState;
+import onsite.judge.source.SourceText;
+import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.TestCase;
+import onsite.workshop.language.JavaProgram;
+import onsite.workshop.language.Program;
+import onsite.workshop.run.RunLog;
+import onsite.workshop.run.Runner;
+
+/// Tries a quicker way to run the tests. Its log counts only where the ordinary run would reach the
+/// same verdict; otherwise the caller runs the tests again.
+///
+/// - Java starts without its optimizing compiler, which takes more CPU time than most submissions.
+/// - Python's large tests are shared with a second process, while a core is free, unless the code
+///   can remember earlier calls.
+final class QuickRuns {
+    /// A fraction of the lowest CPU limit, and half of where [QuadraticTime] begins to look.
+    private static final int LIMIT_PART = 20;
+
+    /// Above this, the reference shows that Java needs its optimizer.
+    private static final long LIGHT_MICROS_MAX = 20_000;
+
+    /// Below this, a second Python process isn't worth its start.
+    private static final long HEAVY_MICROS_MIN = 10_000;
+
+    /// For a test, with the harness and the runtime. Slow code loses this much before it's run
+    /// again.
+    private static final Duration PATIENCE = Duration.ofMillis(400);
+
+    private static final int TIMES_REFERENCE = 4;
+
+    private final Runner runner;
+    private final CpuLimits cpuLimits;
+    private final BooleanSupplier isCoreFree;
+
+    QuickRuns(Runner runner, CpuLimits cpuLimits, BooleanSupplier isCoreFree) {
+        this.runner = runner;
+        this.cpuLimits = cpuLimits;
+        this.isCoreFree = isCoreFree;
+    }
+
+    /// What the ordinary run would get.
+    record Run(
+            Problem problem,
+            Submission submission,
+            Program program,
+            Limits limits,
+            Duration killedAt,
+            List<TestCase> cases) {}
+
+    /// @return empty if it doesn't apply, or doesn't count
+    Optional<RunLog> withoutOptimizer(Run run, Runner.Listener listener)
+            throws IOException, InterruptedException {
+        if (!(run.program() instanceof JavaProgram java)
+                || referenceMicros(run) > LIGHT_MICROS_MAX) {
+            return Optional.empty();
+        }
+        long microsMax = run.problem().limits().cpuMin().toNanos() / 1_000 / LIMIT_PART;
+        boolean[] hasEnough = {false};
+        RunLog log =
+                runner.run(
+                        java.withoutOptimizer(),
+                        run.limits(),
+                        shorter(PATIENCE, run.killedAt()),
+                        run.cases().stream().map(TestCase::input).toList(),
+                        (test, outcome) -> {
+                            if (needsOptimizer(outcome, microsMax)) {
+                                return false;
+                            }
+                            hasEnough[0] = !listener.goesOn(test, outcome);
+                            return !hasEnough[0];
+                        });
+        boolean isSlow =
+                log.ending() == RunLog.Ending.CPU
+                        || (log.ending() == RunLog.Ending.FAILED && !hasEnough[0])
+                        || log.outcomes().stream()
+                                .anyMatch(each -> needsOptimizer(each, microsMax));
+        return isSlow ? Optional.empty() : Optional.of(log);
+    }
+
+    /// Optimized code also needs less stack for each call.
+    private static boolean needsOptimizer(RunLog.Outcome outcome, long microsMax) {
+        return outcome.cpuMicros() > microsMax
+                || (outcome instanceof RunLog.Threw threw
+                        && threw.type().endsWith("StackOverflowError"));
+    }
+
+    /// @return empty if it doesn't apply
+    Optional<SplitRun> split(Run run) throws IOException {
+        if (run.submission().language() != Language.PYTHON || !isCoreFree.getAsBoolean()) {
+            return Optional.empty();
+        }
+        long micros = referenceMicros(run);
+        Duration patience = PATIENCE.plusNanos(TIMES_REFERENCE * 1_000 * micros);
+        return micros < HEAVY_MICROS_MIN
+                        || SharedState.isPossibleIn(SourceText.of(run.submission()))
+                ? Optional.empty()
+                : SplitRun.of(runner, run, shorter(patience, run.killedAt()));
+    }
+
+    /// 0 if nobody has measured it yet.
+    private long referenceMicros(Run run) throws IOException {
+        return cpuLimits.measuredMicros(run.problem(), run.submission().language()).orElse(0);
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+}

@@ -1,0 +1,140 @@
+package onsite.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Problem;
+import onsite.exercise.Progress;
+import onsite.exercise.Scope;
+import onsite.exercise.Submission;
+import onsite.exercise.Verdict;
+import onsite.judge.tests.CpuLimits;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("slow")
+class QuickRunsTest {
+    private static final Problem PROBLEM = Fixture.problem("two-sum");
+    private static final Progress UNMEASURED =
+            new Progress() {
+                @Override
+                public CompletableFuture<?> abandoned() {
+                    return CompletableFuture.completedFuture(true);
+                }
+            };
+    private static Judge judge;
+
+    /// Sets the references' times, so that Python is split and Java starts without its optimizer.
+    @BeforeAll
+    static void open(@TempDir Path generated) throws IOException {
+        Files.createSymbolicLink(
+                generated.resolve("tests"), Fixture.workshop().cache().resolve("tests"));
+        String harness = Fixture.workshop().jdk().harnessVersion();
+        var limits = new CpuLimits(generated, harness, (_, _) -> OptionalLong.empty());
+        limits.remember(PROBLEM, Language.PYTHON, 200_000); // any more would be measured again
+        limits.remember(PROBLEM, Language.JAVA, 1);
+        judge = new Judge(Fixture.workshop(), generated);
+    }
+
+    @AfterAll
+    static void close() {
+        judge.close();
+    }
+
+    @Test
+    void printsOfBothProcessesLandWithTheirTests() throws Exception {
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "a split needs two cores");
+        Judgement split = judged(python("print(len(nums), target)"));
+        Judgement single = judge.verdict(PROBLEM, python("print(len(nums), target)"));
+
+        assertThat(split.verdict()).isEqualTo(Verdict.ACCEPTED);
+        assertThat(split.cases())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("cpuMicros")
+                .isEqualTo(single.cases());
+        assertThat(judged(python("print(len(calls))")).cases())
+                .as("the first test of each process")
+                .filteredOn(test -> test.printed().strip().equals("1"))
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "if target == 100 and len(nums) > 1000: return [0, 0]",
+                "if nums[-2] == 900_000_001: raise ValueError",
+                "seen = vars(sys).setdefault('leaked', {})"
+            })
+    void aSplitRunFailsOnTheSameTestAsASingleProcess(String mistake) throws Exception {
+        Judgement split = judged(python(mistake));
+        Judgement single = judge.verdict(PROBLEM, python(mistake), PROBLEM.limits().cpuMax());
+
+        assertThat(split.verdict())
+                .isEqualTo(single.verdict())
+                .isIn(Verdict.WRONG_ANSWER, Verdict.RUN_TIME_ERROR);
+        assertThat(split.failure().orElseThrow().test())
+                .isEqualTo(single.failure().orElseThrow().test());
+    }
+
+    @Test
+    void codeThatCanRememberCallsIsNeverSplit() throws Exception {
+        int tests = judged(python("pass")).cases().size();
+        String source =
+                "count = []\n"
+                        + Fixture.TWO_SUM_PYTHON.replace(
+                                "seen = {}",
+                                "seen = {}; count.append(1)\n        if len(count) == "
+                                        + tests
+                                        + ": return [0, 0]");
+
+        assertThat(judged(Submission.of(PROBLEM.slug(), Language.PYTHON, source)).verdict())
+                .isEqualTo(Verdict.WRONG_ANSWER);
+    }
+
+    @Test
+    void javaThatNeedsTheOptimizerIsAccepted() throws Exception {
+        String source =
+                """
+                class Solution {
+                    static final boolean PLAIN = java.lang.management.ManagementFactory.getRuntimeMXBean()
+                            .getInputArguments().contains("-XX:TieredStopAtLevel=1");
+                    int[] twoSum(int[] nums, int target) {
+                        while (PLAIN && nums.length > 1000) {}
+                        var seen = new HashMap<Integer, Integer>();
+                        for (int i = 0; ; seen.put(nums[i], i++)) {
+                            if (seen.containsKey(target - nums[i])) return new int[] {seen.get(target - nums[i]), i};
+                        }
+                    }
+                }
+                """;
+
+        assertThat(judged(Submission.of(PROBLEM.slug(), Language.JAVA, source)).verdict())
+                .isEqualTo(Verdict.ACCEPTED);
+    }
+
+    /// A correct solution with one more line. It hides its state where only a test would.
+    private static Submission python(String line) {
+        Fixture.assumeInstalled(Language.PYTHON);
+        String source =
+                Fixture.TWO_SUM_PYTHON.replace(
+                        "seen = {}",
+                        "seen = {}; calls = vars(sys).setdefault('calls', []); calls.append(1)\n        "
+                                + line);
+        return Submission.of(PROBLEM.slug(), Language.PYTHON, source);
+    }
+
+    private static Judgement judged(Submission submission) throws InterruptedException {
+        return judge.judge(PROBLEM, submission, new Scope.All(), UNMEASURED);
+    }
+}

@@ -1,0 +1,51 @@
+package onsite.workshop.sandbox;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gives running processes the lowest priority, as far as the system allows.
+final class Priority {
+    private static final Logger LOG = LoggerFactory.getLogger(Priority.class);
+    private static final String LOWEST = "19";
+
+    private Priority() {}
+
+    static void lower(ProcessHandle leader) {
+        var renice = new ArrayList<>(List.of("renice", "-n", LOWEST, "-p"));
+        for (ProcessHandle process :
+                Stream.concat(Stream.of(leader), leader.descendants()).toList()) {
+            Path folder = Path.of("/proc/" + process.pid());
+            renice.addAll(threads(folder));
+            lowerSession(folder.resolve("autogroup"));
+        }
+        var _ = Programs.outputOf(renice);
+    }
+
+    /// On Linux, each thread has its own priority. Elsewhere, the process has one.
+    private static List<String> threads(Path process) {
+        try (Stream<Path> threads = Files.list(process.resolve("task"))) {
+            return threads.map(thread -> String.valueOf(thread.getFileName())).toList();
+        } catch (IOException | UncheckedIOException _) {
+            return List.of(String.valueOf(process.getFileName()));
+        }
+    }
+
+    /// Linux may share the processors between sessions first, and a sandbox is one. See sched(7).
+    private static void lowerSession(Path autogroup) {
+        try {
+            if (!Files.readString(autogroup)
+                    .equals(Files.readString(Path.of("/proc/self/autogroup")))) {
+                Files.writeString(autogroup, LOWEST);
+            }
+        } catch (IOException e) {
+            LOG.debug("a session keeps its priority: {}", e.getMessage());
+        }
+    }
+}
