@@ -15,6 +15,8 @@ import onsite.workshop.sandbox.SandboxedProcess;
 final class Watch {
     private static final long NAP_NANOS_MIN = 1_000_000;
     private static final long READING_NANOS = 5_000_000;
+    private static final long HELD_UP_NAP_NANOS = 50_000_000;
+    private static final int WALLS_EXTRA_MAX = 3;
     private static final int CORES = Runtime.getRuntime().availableProcessors();
 
     private final SandboxedProcess process;
@@ -24,6 +26,7 @@ final class Watch {
     private long start = System.nanoTime();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private long cpuNanosAtStart;
     private long cpuNanosAtTest;
     private long readAt = start;
     private long cpuNanosLast = Long.MAX_VALUE;
@@ -36,7 +39,8 @@ final class Watch {
         this.cpuNanosPerTest = cpuPerTest.toNanos();
         this.wallNanos = wall.toNanos();
         this.memoryBytes = memoryBytes;
-        this.cpuNanosAtTest = process.cpuNanos();
+        this.cpuNanosAtStart = process.cpuNanos();
+        this.cpuNanosAtTest = cpuNanosAtStart;
     }
 
     /// Runs until [#end], on its own thread.
@@ -63,7 +67,7 @@ final class Watch {
         long cpu = process.cpuNanos();
         long cpuLeft = cpuNanosPerTest - (cpu - cpuNanosAtTest);
         long lastLeft = cpuNanosLast - cpu;
-        long wallLeft = wallLeft();
+        long wallLeft = wallLeft(cpu);
         if (lastLeft <= 0) {
             kill(RunLog.Ending.FAILED);
         } else if (cpuLeft <= 0) {
@@ -78,9 +82,21 @@ final class Watch {
 
     /// Time spent waiting for a CPU doesn't count, because a starved process isn't sleeping. The
     /// watch still ends: sooner or later the process gets a CPU and uses up its CPU time.
-    private long wallLeft() {
+    ///
+    /// Nothing records the time that a virtual machine's host takes away, or that passes until a
+    /// page arrives. So a process that is still awake goes on, until it sleeps or has worked for
+    /// all of its time.
+    private long wallLeft(long cpu) {
         long left = wallNanos - (System.nanoTime() - start);
-        return left > 0 ? left : left + process.starvedNanos();
+        if (left <= 0) {
+            left += process.starvedNanos();
+        }
+        boolean isHeldUp =
+                left <= 0
+                        && -left < WALLS_EXTRA_MAX * wallNanos
+                        && cpu - cpuNanosAtStart < wallNanos
+                        && process.isAwake();
+        return isHeldUp ? HELD_UP_NAP_NANOS : left;
     }
 
     private void kill(RunLog.Ending reason) {
@@ -135,7 +151,8 @@ final class Watch {
         lock.lock();
         try {
             cpuNanosPerTest = cpuPerTest.toNanos();
-            cpuNanosAtTest = process.cpuNanos();
+            cpuNanosAtStart = process.cpuNanos();
+            cpuNanosAtTest = cpuNanosAtStart;
             start = System.nanoTime();
             changed.signal();
         } finally {

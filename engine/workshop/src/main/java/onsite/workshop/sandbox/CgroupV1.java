@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Control groups of the first version: one hierarchy for each of memory, pids and cpuacct.
@@ -130,8 +131,8 @@ final class CgroupV1 implements ResourceGroups {
         }
 
         @Override
-        public long starvedNanos() {
-            return GroupReaper.starvedNanos(folders.pids());
+        public LongStream pids() {
+            return GroupReaper.members(folders.pids());
         }
 
         @Override

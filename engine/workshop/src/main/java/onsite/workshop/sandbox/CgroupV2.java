@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Control groups of the second version: one hierarchy for all controllers.
@@ -110,8 +111,8 @@ final class CgroupV2 implements ResourceGroups {
         }
 
         @Override
-        public long starvedNanos() {
-            return GroupReaper.starvedNanos(folder);
+        public LongStream pids() {
+            return GroupReaper.members(folder);
         }
 
         @Override

@@ -79,25 +79,16 @@ final class GroupReaper implements AutoCloseable {
     /// Whoever is left in a group that is to go. A sandbox that was killed while it was being set
     /// up can have a child that has not yet asked to die with it.
     static void killMembers(Path folder) {
-        try {
-            members(folder)
-                    .forEach(
-                            pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
-        } catch (IOException e) {
-            // the last of them has gone meanwhile
-        }
+        members(folder)
+                .forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
     }
 
-    private static LongStream members(Path folder) throws IOException {
-        return Files.readAllLines(folder.resolve("cgroup.procs")).stream()
-                .mapToLong(Long::parseLong);
-    }
-
-    static long starvedNanos(Path folder) {
+    static LongStream members(Path folder) {
         try {
-            return RunQueue.waitedNanos(members(folder));
+            return Files.readAllLines(folder.resolve("cgroup.procs")).stream()
+                    .mapToLong(Long::parseLong);
         } catch (IOException e) {
-            return 0; // the last of them has gone meanwhile
+            return LongStream.empty(); // the last of them has gone meanwhile
         }
     }
 

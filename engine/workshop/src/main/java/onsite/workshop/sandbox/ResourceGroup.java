@@ -2,6 +2,7 @@ package onsite.workshop.sandbox;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /// What accounts for and bounds the resources of one sandboxed process and its children.
 interface ResourceGroup extends AutoCloseable {
@@ -14,8 +15,8 @@ interface ResourceGroup extends AutoCloseable {
 
     long cpuNanos();
 
-    /// The total time that its threads were ready to run but waited for a CPU.
-    long starvedNanos();
+    /// The processes that are in it now.
+    LongStream pids();
 
     void beginMemoryMeasurement();
 

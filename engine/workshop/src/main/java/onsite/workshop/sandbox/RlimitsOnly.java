@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,8 +101,8 @@ final class RlimitsOnly implements ResourceGroups {
         }
 
         @Override
-        public long starvedNanos() {
-            return RunQueue.waitedNanos(all().stream().mapToLong(ProcessHandle::pid));
+        public LongStream pids() {
+            return all().stream().mapToLong(ProcessHandle::pid);
         }
 
         /// @return the memory that is held now

@@ -5,26 +5,47 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// How long threads were ready to run but waited for a CPU.
+/// What the scheduler knows about threads: whether they want to run, and how long they had to wait.
 ///
-/// Source: the kernel's Documentation/scheduler/sched-stats, `/proc/<pid>/schedstat`.
+/// Source: the kernel's Documentation/scheduler/sched-stats, and proc_pid_stat(5).
 final class RunQueue {
     private RunQueue() {}
 
     /// @return nanoseconds, summed over all current threads of these processes; 0 if the kernel
     ///   doesn't record them
     static long waitedNanos(LongStream pids) {
-        return pids.map(RunQueue::waitedNanos).sum();
+        return threads(pids).mapToLong(RunQueue::waitedNanos).sum();
     }
 
-    private static long waitedNanos(long pid) {
+    /// Whether a thread can run, or waits for the kernel to get it a page. False without `/proc`.
+    static boolean isAnyAwake(LongStream pids) {
+        return threads(pids).anyMatch(RunQueue::isAwake);
+    }
+
+    private static Stream<Path> threads(LongStream pids) {
+        return pids.mapToObj(RunQueue::threads).flatMap(List::stream);
+    }
+
+    private static List<Path> threads(long pid) {
         try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
-            return threads.mapToLong(RunQueue::waitedNanos).sum();
+            return threads.toList();
         } catch (IOException | UncheckedIOException e) {
-            return 0; // the process has ended
+            return List.of(); // the process has ended
+        }
+    }
+
+    private static boolean isAwake(Path thread) {
+        try {
+            // The state follows the thread's name, which is in parentheses and may be any bytes.
+            String line = Files.readString(thread.resolve("stat"), StandardCharsets.ISO_8859_1);
+            int afterName = line.lastIndexOf(')');
+            return line.startsWith(") R", afterName) || line.startsWith(") D", afterName);
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -44,7 +44,12 @@ public final class SandboxedProcess implements AutoCloseable {
 
     /// The total time that its threads were ready to run but waited for a CPU.
     public long starvedNanos() {
-        return group.starvedNanos();
+        return RunQueue.waitedNanos(group.pids());
+    }
+
+    /// Whether a thread of it is running right now, or is only held up by the machine.
+    public boolean isAwake() {
+        return RunQueue.isAnyAwake(group.pids());
     }
 
     /// From here on [#memoryBytesMax] counts.
