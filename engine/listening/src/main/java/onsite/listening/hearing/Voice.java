@@ -50,7 +50,7 @@ final class Voice {
             pitched = energy[frame] > least && isPitched(samples, frame * STEP) ? pitched + 1 : 0;
             steady = pitched > 0 && isSteady(samples, frame * STEP) ? steady + 1 : 0;
             if (pitched >= SYLLABLE_STEPS) {
-                long from = (long) (frame - SYLLABLE_STEPS) * STEP_MILLIS;
+                long from = (long) Math.max(0, frame - SYLLABLE_STEPS) * STEP_MILLIS;
                 long to = (long) (frame + FRAME / STEP) * STEP_MILLIS;
                 (steady >= SYLLABLE_STEPS ? syllables : tones).add(new Span(from, to));
             }

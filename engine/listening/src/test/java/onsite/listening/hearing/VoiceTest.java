@@ -18,6 +18,13 @@ class VoiceTest {
     }
 
     @Test
+    void aRecordingMayBeginInTheMiddleOfAWord() {
+        assertThat(voice(new Sounds(5).vowel(0, 2)))
+                .singleElement()
+                .satisfies(span -> assertThat(span.from()).isZero());
+    }
+
+    @Test
     void aVoiceIsFoundAmongThem() {
         assertThat(voice(new Sounds(20).fanAndHum().typing(1, 8).vowel(12, 2)))
                 .singleElement()
