@@ -34,6 +34,9 @@ final class QuickRuns {
     /// Below this, a second Python process isn't worth its start.
     private static final long HEAVY_MICROS_MIN = 10_000;
 
+    /// From here on it is, because building the inputs and writing the answers take that long.
+    private static final long HEAVY_CHARACTERS_MIN = 500_000;
+
     /// For a test, with the harness and the runtime. Slow code loses this much before it's run
     /// again.
     private static final Duration PATIENCE = Duration.ofMillis(400);
@@ -103,7 +106,11 @@ final class QuickRuns {
         }
         long micros = referenceMicros(run);
         Duration patience = PATIENCE.plusNanos(TIMES_REFERENCE * 1_000 * micros);
-        return micros < HEAVY_MICROS_MIN
+        long characters =
+                run.cases().stream()
+                        .mapToLong(test -> (long) test.input().length() + test.expected().length())
+                        .sum();
+        return (micros < HEAVY_MICROS_MIN && characters < HEAVY_CHARACTERS_MIN)
                         || SharedState.isPossibleIn(SourceText.of(run.submission()))
                 ? Optional.empty()
                 : SplitRun.of(runner, run, shorter(patience, run.killedAt()));

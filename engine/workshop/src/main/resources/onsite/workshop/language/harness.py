@@ -466,7 +466,12 @@ class RandomNode:
 
 
 NODES = {"ListNode": ListNode, "TreeNode": TreeNode, "GraphNode": GraphNode, "RandomNode": RandomNode}
-LINKS = {"ListNode": ["next"], "TreeNode": ["left", "right"], "GraphNode": [], "RandomNode": ["next", "random"]}
+TARGETS = {
+    "ListNode": lambda node: (node.next,),
+    "TreeNode": lambda node: (node.left, node.right),
+    "GraphNode": lambda node: list(node.neighbors),
+    "RandomNode": lambda node: (node.next, node.random),
+}
 
 set_recursion_limit = sys.setrecursionlimit
 
@@ -571,17 +576,23 @@ class Test:
         return [whole[start:end].decode() for start, end in itertools.pairwise(ends)]
 
     def nodes(self, kind, values, links):
-        nodes = list(map(NODES[kind], values))
+        """Skips __init__ and has a loop for each kind, because building takes longer than most solutions."""
+        nodes = list(map(object.__new__, itertools.repeat(NODES[kind], len(values))))
         self.given.append(nodes)
-        numbered = [*nodes, None].__getitem__
-        names = LINKS[kind]
-        for i, name in enumerate(names):
-            any(map(setattr, nodes, itertools.repeat(name), map(numbered, links[i :: len(names)])))
-        if kind == "GraphNode":
-            links = iter(links)
-            for node in nodes:
-                node.neighbors = list(map(numbered, itertools.islice(links, next(links))))
-        return numbered(0)
+        numbered, links = [*nodes, None], iter(links)
+        if kind == "ListNode":
+            for node, value, link in zip(nodes, values, links):
+                node.val, node.next = value, numbered[link]
+        elif kind == "TreeNode":
+            for node, value, left, right in zip(nodes, values, links, links):
+                node.val, node.left, node.right = value, numbered[left], numbered[right]
+        elif kind == "RandomNode":
+            for node, value, link, random in zip(nodes, values, links, links):
+                node.val, node.next, node.random = value, numbered[link], numbered[random]
+        else:
+            for node, value, count in zip(nodes, values, links):
+                node.val, node.neighbors = value, [numbered[link] for link in itertools.islice(links, count)]
+        return numbered[0]
 
     def life(self, constructor, methods):
         """The arguments of a class's constructor, then the method and the arguments of each call."""
@@ -589,6 +600,26 @@ class Test:
         order = self.value("int[]")
         arguments = [method.arguments(self, self.value("int")) for method in methods]
         return first, [methods[i] for i in order], [next(arguments[i]) for i in order]
+
+
+class Building:
+    """Keeps the garbage collector from looking through a test's new objects, which would count as the solution's time."""
+
+    LARGE_BYTES = 40_000
+
+    def __init__(self, body):
+        self.is_large = len(body) > self.LARGE_BYTES
+
+    def __enter__(self):
+        if self.is_large:
+            gc.collect(1)  # what earlier tests left must not grow old with them
+        gc.disable()
+
+    def __exit__(self, *error):
+        if self.is_large:  # moves everything to the oldest generation
+            gc.freeze()
+            gc.unfreeze()
+        gc.enable()
 
 
 def encode(kind, value, given=None):
@@ -633,18 +664,18 @@ def encode_nodes(kind, first, given):
                 node = node.next
             if node is None:
                 return values
-        nodes, numbers, values, links = [first], {id(None): -1, id(first): 0}, [], []
+        nodes, numbers, values, links = [first], {id(first): 0}, [], []
+        targets_of, count = TARGETS[kind], 1
         for node in nodes:
             values.append(node.val)
+            targets = targets_of(node)
             if kind == "GraphNode":
-                targets = list(node.neighbors)
                 links.append(len(targets))
-            else:
-                targets = [getattr(node, name) for name in LINKS[kind]]
             for target in targets:
-                number = numbers.setdefault(id(target), len(nodes))
-                if number == len(nodes):
+                number = -1 if target is None else numbers.setdefault(id(target), count)
+                if number == count:
                     nodes.append(target)
+                    count += 1
                 links.append(number)
     except AttributeError:
         raise WrongShape(f"the answer holds a {type(node).__name__} where a {kind} is asked for") from None
@@ -944,10 +975,9 @@ class Session:
         return entry.found
 
     def call(self, found, method, place, body):
-        gc.disable()  # there is no garbage yet, only a million new nodes to look through
-        test = Test(body)
-        arguments = next(method.arguments(test, 1))
-        gc.enable()
+        with Building(body):
+            test = Test(body)
+            arguments = next(method.arguments(test, 1))
         before = time.thread_time_ns()
         try:
             result = self.called(found, method, place, arguments)
@@ -978,9 +1008,8 @@ class Session:
         return argument if place == name else [encode_result(method.result, result, given), argument]
 
     def life(self, found, constructor, methods, body):
-        gc.disable()  # there is no garbage yet, only a million new tuples to look through
-        first, calls, arguments = Test(body).life(constructor, methods)
-        gc.enable()
+        with Building(body):
+            first, calls, arguments = Test(body).life(constructor, methods)
         results = []
         before = time.thread_time_ns()
         try:
