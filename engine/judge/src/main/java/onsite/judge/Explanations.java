@@ -1,6 +1,7 @@
 package onsite.judge;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,9 @@ final class Explanations {
 
     /// A parameter grows with n if it has at least this part of n elements.
     private static final int PART_THAT_GROWS = 16;
+
+    /// For the verdict to reach the screen. Starting a sandbox can't be given a low priority.
+    private static final Duration HEAD_START = Duration.ofMillis(100);
 
     private final Counterexamples counterexamples;
     private final GrowthMeter meter;
@@ -190,6 +194,9 @@ final class Explanations {
     private Optional<MeasuredComplexity> inBackground(
             Judged judged, Optional<MeasuredComplexity> glance, Progress progress)
             throws IOException, InterruptedException {
+        if (!progress.awaitsMeasurements()) {
+            Thread.sleep(HEAD_START);
+        }
         if (isSettled(glance)) {
             return weighed(judged, glance, progress);
         }

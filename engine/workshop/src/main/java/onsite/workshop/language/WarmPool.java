@@ -7,15 +7,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import onsite.exercise.Limits;
 import onsite.workshop.sandbox.Deadline;
 import onsite.workshop.sandbox.SandboxedProcess;
 
 /// Processes that are started before they are needed. Each is used once. The next one starts after
-/// it has ended, so that they don't compete for the CPU.
+/// it has ended, so that they don't compete for the CPU. While another one is ready, it also waits
+/// until the verdict has reached the screen.
 final class WarmPool implements AutoCloseable {
     private static final int FAILED_STARTS_MAX = 5;
     private static final long START_SECONDS_MAX = 60;
+    private static final long REFILL_MILLIS = 200;
 
     /// Starts one process, which says `ready` on a line when it is.
     interface Starter {
@@ -53,6 +56,15 @@ final class WarmPool implements AutoCloseable {
             } catch (ExecutionException e) {
                 throw new IOException(e.getCause() == null ? e : e.getCause());
             }
+        }
+    }
+
+    private void refill() {
+        if (waiting.isEmpty()) {
+            fill(size);
+        } else {
+            CompletableFuture.delayedExecutor(REFILL_MILLIS, TimeUnit.MILLISECONDS, executor)
+                    .execute(() -> fill(size));
         }
     }
 
@@ -125,7 +137,7 @@ final class WarmPool implements AutoCloseable {
             try {
                 SandboxedProcess process = (next == null ? starting() : next).get();
                 if (process.isAlive()) {
-                    var _ = process.onExit().thenRun(() -> fill(size));
+                    var _ = process.onExit().thenRun(this::refill);
                     return process;
                 }
                 process.close(); // somebody ended it while it waited; the next one may be fine
