@@ -115,8 +115,7 @@ final class Entry {
             for (int call = 0; call < calls; call++) {
                 Object value = Columns.element(column, call);
                 @Nullable Object[] row = arguments[call];
-                row[i] =
-                        declared == null ? value : forms.given(type, value, declared[i]);
+                row[i] = declared == null ? value : forms.given(type, value, declared[i]);
             }
         }
         return arguments;

@@ -133,7 +133,9 @@ final class GoToolchain implements AutoCloseable {
                         "GOROOT", root().toString(),
                         "TMPDIR", "/tmp",
                         "PATH", "/bin:/usr/bin",
-                        "GOMAXPROCS", "2"),
+                        "GOMAXPROCS", "2",
+                        "GOGC", "400", // the linker's collections take a tenth of its time
+                        "GOMEMLIMIT", "768MiB"),
                 1L << 30,
                 20);
     }

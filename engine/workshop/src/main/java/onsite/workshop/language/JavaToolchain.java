@@ -161,6 +161,10 @@ public final class JavaToolchain {
         if (Files.exists(archive)) {
             command.add("-XX:AOTCache=" + archive);
             command.add("-Xlog:disable");
+            // Moving the cache to a random address takes a tenth of a start. That protects nothing
+            // in a process that runs anybody's code.
+            command.addAll(
+                    List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         }
         command.addAll(mainClass(harness, worker));
         command.addAll(arguments);
