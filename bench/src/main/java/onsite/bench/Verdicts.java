@@ -25,6 +25,10 @@ final class Verdicts {
     private static final int PLANNED_MAX = 3;
     private static final Pattern PROBLEM_LINK = Pattern.compile("href=\"/problems/([a-z0-9-]+)");
 
+    /// Onsite adds what's missing, and `javac` doesn't.
+    private static final String IMPORTS =
+            "import java.util.*; import java.util.function.*; import java.util.stream.*;";
+
     /// The least that makes a solution compile and start. It runs no tests.
     private static final String MAIN =
             """
@@ -210,6 +214,7 @@ final class Verdicts {
         build.run("judge", "--no-explain", "--problem", problem, file.toString());
         row.add(build, Samples.millisSince(began));
 
+        Files.writeString(file, IMPORTS + Files.readString(file));
         Path main = Files.writeString(folder.resolve("Main.java"), MAIN);
         Path tools = Path.of(System.getProperty("java.home"), "bin");
         idle.await();
