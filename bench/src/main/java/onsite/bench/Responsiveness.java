@@ -202,7 +202,7 @@ final class Responsiveness {
         }
     }
 
-    /// Two seconds of a vowel, then one of silence, and so on. Onsite takes that for a voice, and
+    /// One second of silence, then two of a vowel, and so on. Onsite takes that for a voice, and
     /// runs the speech model on it.
     private static byte[] vowels() {
         int samples = PIECE_SECONDS * SAMPLES_A_SECOND;
@@ -210,7 +210,7 @@ final class Responsiveness {
         for (int i = 0; i < samples; i++) {
             double angle = 2 * Math.PI * 130 * i / SAMPLES_A_SECOND;
             double vowel = 3_000 * Math.sin(angle) + 2_000 * Math.sin(2 * angle);
-            sound.putShort((short) (i / SAMPLES_A_SECOND % 3 < 2 ? vowel : 0));
+            sound.putShort((short) (i / SAMPLES_A_SECOND % 3 > 0 ? vowel : 0));
         }
         return sound.array();
     }
