@@ -1,7 +1,9 @@
 package onsite.workshop.sandbox;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,11 +40,17 @@ final class Priority {
     }
 
     /// Linux may share the processors between sessions first, and a sandbox is one. See sched(7).
+    ///
+    /// Without root, the whole machine may change only one session in a tenth of a second. A stream
+    /// reports that refusal as an `IOException`, and `Files.write` doesn't.
     private static void lowerSession(Path autogroup) {
         try {
-            if (!Files.readString(autogroup)
-                    .equals(Files.readString(Path.of("/proc/self/autogroup")))) {
-                Files.writeString(autogroup, LOWEST);
+            String session = Files.readString(autogroup);
+            if (!session.strip().endsWith("nice " + LOWEST)
+                    && !session.equals(Files.readString(Path.of("/proc/self/autogroup")))) {
+                try (var out = new FileOutputStream(autogroup.toFile())) {
+                    out.write(LOWEST.getBytes(StandardCharsets.US_ASCII));
+                }
             }
         } catch (IOException e) {
             LOG.debug("a session keeps its priority: {}", e.getMessage());
