@@ -79,14 +79,16 @@ final class SplitRun {
         return run.cases().indexOf(test) < moved.nextSetBit(0);
     }
 
-    /// @param tested told how many tests are done, from either of two threads
+    /// @param tested told how many tests are done, by two threads in turn
     /// @return empty unless the log shows what a single process would do
     Optional<RunLog> run(IntConsumer tested) throws IOException, InterruptedException {
         var done = new AtomicInteger();
         var givenUp = new AtomicBoolean();
         Runner.Listener listener =
                 (_, outcome) -> {
-                    tested.accept(done.incrementAndGet());
+                    synchronized (this) {
+                        tested.accept(done.incrementAndGet());
+                    }
                     if (outcome instanceof RunLog.Threw) {
                         givenUp.set(true);
                     }
