@@ -36,7 +36,7 @@ final class Explanations {
     /// A parameter grows with n if it has at least this part of n elements.
     private static final int PART_THAT_GROWS = 16;
 
-    /// For the verdict to reach the screen. Starting a sandbox can't be given a low priority.
+    /// Lets the verdict reach the screen first, because a sandbox starts at normal priority.
     private static final Duration HEAD_START = Duration.ofMillis(100);
 
     private final Counterexamples counterexamples;

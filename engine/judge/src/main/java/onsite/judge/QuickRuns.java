@@ -34,7 +34,7 @@ final class QuickRuns {
     /// Below this, a second Python process isn't worth its start.
     private static final long HEAVY_MICROS_MIN = 10_000;
 
-    /// From here on it is, because building the inputs and writing the answers take that long.
+    /// With this much input and output, it pays off even for a fast solution.
     private static final long HEAVY_CHARACTERS_MIN = 500_000;
 
     /// For a test, with the harness and the runtime. Slow code loses this much before it's run

@@ -79,7 +79,7 @@ final class SplitRun {
         return run.cases().indexOf(test) < moved.nextSetBit(0);
     }
 
-    /// @param tested told how many tests are done, by two threads in turn
+    /// @param tested gets the number of finished tests, from one thread at a time
     /// @return empty unless the log shows what a single process would do
     Optional<RunLog> run(IntConsumer tested) throws IOException, InterruptedException {
         var done = new AtomicInteger();

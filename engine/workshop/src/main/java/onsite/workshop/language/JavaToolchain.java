@@ -161,8 +161,8 @@ public final class JavaToolchain {
         if (Files.exists(archive)) {
             command.add("-XX:AOTCache=" + archive);
             command.add("-Xlog:disable");
-            // Moving the cache to a random address takes a tenth of a start. That protects nothing
-            // in a process that runs anybody's code.
+            // Moving the cache to a random address slows every start, and protects nothing in a
+            // process that runs anybody's code.
             command.addAll(
                     List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         }

@@ -13,8 +13,8 @@ import onsite.workshop.sandbox.Deadline;
 import onsite.workshop.sandbox.SandboxedProcess;
 
 /// Processes that are started before they are needed. Each is used once. The next one starts after
-/// it has ended, so that they don't compete for the CPU. While another one is ready, it also waits
-/// until the verdict has reached the screen.
+/// it has ended, so that they don't compete for the CPU. If another one is ready, it waits a moment
+/// longer, so that the verdict reaches the screen first.
 final class WarmPool implements AutoCloseable {
     private static final int FAILED_STARTS_MAX = 5;
     private static final long START_SECONDS_MAX = 60;

@@ -83,9 +83,9 @@ final class Watch {
     /// Time spent waiting for a CPU doesn't count, because a starved process isn't sleeping. The
     /// watch still ends: sooner or later the process gets a CPU and uses up its CPU time.
     ///
-    /// Nothing records the time that a virtual machine's host takes away, or that passes until a
-    /// page arrives. So a process that is still awake goes on, until it sleeps or has worked for
-    /// all of its time.
+    /// A process's statistics don't show the time that a virtual machine's host takes away, or the
+    /// wait for a page. So a process that is still awake gets extra time, up to a limit, until it
+    /// sleeps or its CPU time reaches the wall-clock limit.
     private long wallLeft(long cpu) {
         long left = wallNanos - (System.nanoTime() - start);
         if (left <= 0) {
