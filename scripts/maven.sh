@@ -8,7 +8,8 @@ run_maven() {
     MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1" \
         mvn -B -ntp -Dstyle.color=never "$@" 2>&1 </dev/null | tee "$log" |
         awk '/^\[(INFO|WARNING|ERROR)\] Tests run: [1-9].*[0-9]$/ { print; fflush() }' || status=$?
-    [ $status != 0 ] || grep -qa '^\[ERROR\] Tests run' "$log" || return 0
+    # Only a module's total counts. A class also reports an error if its test passed on a second try.
+    [ $status != 0 ] || grep -qa '^\[ERROR\] Tests run: .*Skipped: [0-9]*\(, Flakes: [0-9]*\)\{0,1\}$' "$log" || return 0
     grep -a -E -A 12 '^\[ERROR\]|^\[WARNING\] .*\.java:' "$log" |
         grep -avE 'Help 1|^\[ERROR\] (To see|Re-run|For more|After correcting|  mvn)|^\[ERROR\] *$' |
         sed -n 1,120p

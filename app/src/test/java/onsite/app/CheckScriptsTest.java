@@ -98,6 +98,25 @@ class CheckScriptsTest {
     }
 
     @Test
+    void mavenFailsOnlyIfATestStillFailsOnItsSecondTry() throws Exception {
+        String maven =
+                """
+                . "$scripts/maven.sh"
+                mvn() {
+                    echo "[ERROR] Tests run: 2, Failures: 1, Errors: 0, Skipped: 0, Time elapsed: 6 s <<< FAILURE! -- in A2"
+                    echo "%s"
+                }
+                count_step Maven run_maven\
+                """;
+        String flaky = "[WARNING] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0, Flakes: 1";
+        String failed = "[ERROR] Tests run: 2, Failures: 1, Errors: 0, Skipped: 0";
+
+        assertThat(part(maven.formatted(flaky))).endsWith("exit 0");
+        assertThat(part(maven.formatted(failed))).endsWith("exit 1");
+        assertThat(part(maven.formatted(failed + ", Flakes: 1"))).endsWith("exit 1");
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void aJobInTheBackgroundStillFailsItsPart() throws Exception {
         String job =
