@@ -176,6 +176,8 @@ final class BarriersTest {
             page.locator("#approach-space").selectOption("n");
             page.locator("form[action$='/approach'] button").click();
             assertThat(page.locator("#approach-reply")).isVisible();
+            // The live connection can bring the reply first. The form's own may still switch tabs.
+            assertThat(page.locator("form[data-busy]")).hasCount(0);
             visit.shown("Code");
             assertThat(visit.editor()).isVisible();
             visit.seeNoBarrier("a round with its editor");
