@@ -79,8 +79,12 @@ class RememberedProofsTest {
                 submissions.resolve("wrong_answer/right.py"),
                 "# Wrong: it isn't.\n"
                         + Files.readString(submissions.resolve("accepted/solution.py")));
-        assertThat(check("--solutions", "problem:").out()).contains("right.py earned Accepted");
-        assertThat(check("problem:").exit()).isOne();
+        Ran proof = check("problem:");
+        assertThat(proof.out()).contains("right.py earned Accepted");
+        assertThat(proof.exit()).isOne();
         assertThat(check("--unproved", "problem:").exit()).isOne();
+
+        Files.writeString(submissions.resolve("accepted/other.py"), "class Solution:\n    pass\n");
+        assertThat(check("--solutions", "problem:").out()).contains("other.py earned");
     }
 }

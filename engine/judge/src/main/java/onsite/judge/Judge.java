@@ -250,7 +250,7 @@ public final class Judge implements AutoCloseable {
         return packages.check(problem, mutants, listener);
     }
 
-    /// Judges a package's accepted solutions and its wrong answers, and nothing that is slow.
+    /// Judges a package's accepted solutions, and nothing else.
     public PackageReport checkSolutions(Problem problem, PackageCheck.Listener listener)
             throws InterruptedException {
         return packages.checkSolutions(problem, listener);

@@ -131,23 +131,20 @@ public final class PackageCheck {
                 mutation);
     }
 
-    /// Judges the accepted solutions and the wrong answers. Leaves out what takes most of a proof's
-    /// time: slow programs, the brute force, growth and mutants.
+    /// Judges only the accepted solutions.
     public PackageReport checkSolutions(Problem problem, Listener listener)
             throws InterruptedException {
         var faults = new ArrayList<String>();
         var costs = new EnumMap<Language, SolutionCost>(Language.class);
         List<PackagedSubmission> all = PackagedSubmission.list(problem.directory());
-        List<PackagedSubmission> quick =
-                all.stream()
-                        .filter(each -> each.expected() != Verdict.TIME_LIMIT_EXCEEDED)
-                        .toList();
+        List<PackagedSubmission> accepted =
+                all.stream().filter(each -> each.expected() == Verdict.ACCEPTED).toList();
         presence(all, faults);
         int testCount = 0;
         try {
             listener.step("tests");
             testCount = tests.of(problem).size();
-            judgeAll(problem, quick, listener, costs, faults);
+            judgeAll(problem, accepted, listener, costs, faults);
         } catch (PackageFault e) {
             faults.add(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -157,7 +154,7 @@ public final class PackageCheck {
                 faults,
                 List.of(),
                 testCount,
-                quick.size(),
+                accepted.size(),
                 List.copyOf(costs.values()),
                 Optional.empty());
     }
