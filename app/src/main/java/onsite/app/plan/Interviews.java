@@ -65,7 +65,7 @@ final class Interviews {
 
     /// After today, the earliest first.
     List<Interview> all() {
-        return applications.all(zone).stream()
+        return applications.board(zone, planning.today()).scheduled().stream()
                 .flatMap(each -> interview(each).stream())
                 .sorted(Comparator.comparing(Interview::date))
                 .toList();
@@ -75,7 +75,6 @@ final class Interviews {
         return application
                 .now()
                 .dates(Appointment.Kind.INTERVIEW)
-                .filter(next -> application.now().isOpen())
                 .map(Appointment::date)
                 .filter(date -> date.isAfter(planning.today()))
                 .findFirst()

@@ -44,6 +44,9 @@ public record Application(
 
     /// The earliest first.
     public List<Appointment> dates() {
+        if (later.isEmpty()) { // usual, and asked of thousands of applications in a row
+            return next.map(List::of).orElse(List.of());
+        }
         return Stream.concat(next.stream(), later.stream().flatMap(List::stream)).toList();
     }
 

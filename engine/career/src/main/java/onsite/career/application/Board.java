@@ -23,11 +23,13 @@ public final class Board {
     private static final int WEEK = 7;
     private static final Comparator<FollowUp> BY_TIME =
             Comparator.comparing(FollowUp::on)
-                    .thenComparing(each -> each.time().orElse(LocalTime.MAX));
+                    .thenComparing(each -> each.time().orElse(LocalTime.MAX))
+                    .thenComparing(each -> each.application().company());
 
     private final List<Tracked> all;
     private final LocalDate today;
     private final Optional<Tracked> signed;
+    private final List<Tracked> scheduled;
 
     /// Searching all applications for each role would be quadratic.
     private final Map<String, List<Tracked>> companies;
@@ -36,6 +38,7 @@ public final class Board {
     private final NavigableMap<LocalDate, List<Tracked>> onsites;
 
     private @Nullable List<FollowUp> followUps;
+    private @Nullable List<FollowUp> due;
 
     public Board(List<Tracked> all, LocalDate today) {
         this.all = List.copyOf(all);
@@ -44,6 +47,10 @@ public final class Board {
                 all.stream()
                         .filter(each -> each.now().isOpen() && each.now().stage() == Stage.SIGNED)
                         .findFirst();
+        this.scheduled =
+                all.stream()
+                        .filter(each -> each.now().isOpen() && !each.now().dates().isEmpty())
+                        .toList();
         this.companies = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         this.onsites = new TreeMap<>();
         for (Tracked each : all) {
@@ -60,6 +67,7 @@ public final class Board {
         this.all = other.all;
         this.today = today;
         this.signed = other.signed;
+        this.scheduled = other.scheduled;
         this.companies = other.companies;
         this.onsites = other.onsites;
     }
@@ -79,6 +87,11 @@ public final class Board {
 
     public Stream<Tracked> open() {
         return all.stream().filter(each -> each.now().isOpen());
+    }
+
+    /// The open applications that have a date. Most have none, and every page looks for dates.
+    public List<Tracked> scheduled() {
+        return scheduled;
     }
 
     /// The application that the candidate signed.
@@ -101,7 +114,7 @@ public final class Board {
 
     /// Interviews and deadlines from today on, in order.
     public List<FollowUp> fixed() {
-        return followUps().stream()
+        return followUpsOf(scheduled)
                 .filter(each -> each.isFixed() && !each.on().isBefore(today))
                 .sorted(BY_TIME)
                 .toList();
@@ -112,14 +125,16 @@ public final class Board {
     /// application before others, and then everything else by date.
     public synchronized List<FollowUp> followUps() {
         if (followUps == null) {
-            followUps = ranked();
+            followUps = ranked(followUpsOf(all));
         }
         return followUps;
     }
 
-    private List<FollowUp> ranked() {
-        var rules = new FollowUpRules(this);
-        Comparator<FollowUp> byDate = BY_TIME.thenComparing(each -> each.application().company());
+    private Stream<FollowUp> followUpsOf(List<Tracked> applications) {
+        return applications.stream().flatMap(each -> followUps(each).stream());
+    }
+
+    private List<FollowUp> ranked(Stream<FollowUp> unranked) {
         Comparator<FollowUp> byStage =
                 Comparator.comparing((FollowUp each) -> !each.application().now().isOpen())
                         .thenComparing(
@@ -129,11 +144,7 @@ public final class Board {
                 each ->
                         each.isPressing(today)
                                 || each.letter().equals(Optional.of(Letter.MORE_TIME));
-        List<FollowUp> sorted =
-                all.stream()
-                        .flatMap(each -> rules.of(each, role(each)).stream())
-                        .sorted(byDate)
-                        .toList();
+        List<FollowUp> sorted = unranked.sorted(BY_TIME).toList();
         return Stream.of(
                         sorted.stream().filter(isFirst),
                         sorted.stream()
@@ -145,8 +156,12 @@ public final class Board {
                 .toList();
     }
 
-    public List<FollowUp> due() {
-        return followUps().stream().filter(FollowUp::due).toList();
+    /// In the order of [#followUps()]. Most pages ask, so this doesn't sort the others.
+    public synchronized List<FollowUp> due() {
+        if (due == null) {
+            due = ranked(followUpsOf(all).filter(FollowUp::due));
+        }
+        return due;
     }
 
     /// The onsite or decision of another company that the candidate should wait for before they
