@@ -64,7 +64,7 @@ public final class Tests implements TestSuite {
         suite.random("larger trees", 30, r -> nodesOf(r, any(r, r.between(15, 60), NUMBER_MAX)));
         suite.scale(
                 "two arms from the root",
-                sizesUpTo(25_000),
+                sizesUpTo(50_000),
                 (r, n) -> input(arms(n), n - 2, n - 1));
         suite.scale(
                 "a chain with a fork at its end",
