@@ -54,6 +54,13 @@ final class StoriesTest {
 
             visit.open("/stories/new?question=led-a-project");
             assertThat(page.locator("#restored")).isHidden();
+
+            page.locator("#action").fill("A false start.");
+            page.reload();
+            visit.button("Discard").click();
+            assertThat(page.locator("#action")).hasValue("");
+            page.reload();
+            assertThat(page.locator("#restored")).isHidden();
         }
     }
 
