@@ -29,6 +29,7 @@ public final class Tests implements TestSuite {
         suite.edge("every letter twice", ALPHABET + ALPHABET, 26);
         suite.random("few calls", 60, r -> any(r, r.between(1, 9), "ABC", 4));
         suite.random("more calls", 30, r -> any(r, r.between(10, 50), "AABCDEFGHZ", 12));
+        suite.scale("two APIs", sizesUpTo(100_000), (r, n) -> input(r.word(n, "AAAB"), n / 100));
         suite.scale("one API is called most", sizesUpTo(100_000), Tests::mostlyOne);
         suite.scale(
                 "all APIs are called equally often",
