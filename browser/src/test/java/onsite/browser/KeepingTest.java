@@ -44,6 +44,21 @@ final class KeepingTest {
         }
     }
 
+    @Test
+    void aFormRestoresWhatWasTypedUntilItIsDiscarded(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Page page = visit.open("/cards").page();
+            page.locator("#question").fill("What is a quorum?");
+            page.reload();
+            assertThat(page.locator("#question")).hasValue("What is a quorum?");
+
+            visit.button("Discard").click();
+            assertThat(page.locator("#question")).hasValue("");
+            page.reload();
+            assertThat(page.locator("#restored")).isHidden();
+        }
+    }
+
     /// Delays what a tab learns from the others until the test releases it.
     private static final String DELAY =
             """
