@@ -45,7 +45,13 @@ class WarmUpTest {
         new WarmUp(real.servers(), watched).run(server, folder.resolve("scratch"));
 
         assertThat(folder).isEmptyDirectory();
-        assertThat(ports).isNotEmpty().allMatch(RunningSystem::isFree);
+        assertThat(ports).isNotEmpty();
+        for (int port : ports) {
+            // Another test's connection may get the port for a while. A leak runs into the timeout.
+            while (!RunningSystem.isFree(port)) {
+                Thread.sleep(50);
+            }
+        }
     }
 
     @Test
