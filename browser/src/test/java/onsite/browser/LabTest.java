@@ -22,6 +22,8 @@ final class LabTest {
             Page page = visit.open("/lab/like-counter?stage=1").page();
             visit.shown("Code").write("Python", version("broken/sends-once.py"));
             visit.submit().seeVerdict("Bug found");
+            // A shorter story replaces the first one.
+            assertThat(page.locator("#result[data-pending]")).hasCount(0);
 
             Locator steps = page.locator(".spacetime > ol > li");
             assertThat(steps.last().locator("strong").first()).containsText("returns");
