@@ -13,8 +13,7 @@ import onsite.workshop.Workplace;
 /// Runs everything that a design comes with: its good and its tangled solution have to pass every
 /// stage, and each wrong one has to fail in a scenario of its own stage.
 ///
-/// @param depth for `SOLUTIONS`, failing scenarios aren't shortened, and in Python and Go, only the
-///   reference runs
+/// @param depth for `SOLUTIONS`, only the reference runs, and a failing scenario isn't shortened
 public record DesignProof(StageCheck check, Workplace place, CheckDepth depth) {
 
     /// Proves the design in one language: Java, unless it comes from [ObjectDesign#in].
@@ -30,10 +29,10 @@ public record DesignProof(StageCheck check, Workplace place, CheckDepth depth) {
                             + stage.number()
                             + ": ";
             passing(stage, stage.reference(), where + "the solution", complaints);
+            if (depth == CheckDepth.SOLUTIONS) {
+                continue;
+            }
             if (stage.translation().isPresent()) {
-                if (depth == CheckDepth.SOLUTIONS) {
-                    continue;
-                }
                 starting(stage, stage.translation().get().starter(), where, complaints);
             }
             if (!stage.tangled().isEmpty()) {
