@@ -44,7 +44,7 @@ public record Application(
 
     /// The earliest first.
     public List<Appointment> dates() {
-        if (later.isEmpty()) { // usual, and asked of thousands of applications in a row
+        if (later.isEmpty()) { // the common case; a page may check thousands of applications
             return next.map(List::of).orElse(List.of());
         }
         return Stream.concat(next.stream(), later.stream().flatMap(List::stream)).toList();
