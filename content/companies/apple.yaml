@@ -68,7 +68,7 @@ tips:
 typical:
   # Chosen to match the focus above.
   topics: [bits, arrays, linked-list, strings, design]
-  problems: [permission-bits, bit-count, lru-cache, reverse-list, three-way-partition]
+  problems: [permission-bits, bit-count, lru-cache, reverse-list, sort-colors]
   themes: [low-level, concurrency, teamwork, problem-solving]
   questions: [url-shortener, distributed-cache, elevator]
 facts:

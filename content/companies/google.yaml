@@ -71,7 +71,7 @@ typical:
   # Chosen to match the focus above.
   topics: [graphs, dynamic-programming, trees, binary-search, backtracking]
   problems: [course-order, word-search, longest-increasing-subsequence, critical-links, grid-islands,
-    lowest-common-ancestor, next-warmer, network-delay, ship-capacity, edit-distance]
+    lowest-common-ancestor-of-a-binary-tree, next-warmer, network-delay, ship-capacity, edit-distance]
   themes: [growth, problem-solving, teamwork, leadership, impact, infrastructure, distributed-systems]
   questions: [url-shortener, rate-limiter, distributed-cache, news-feed, chat-system, event-pipeline,
     search-engine, video-streaming]

@@ -62,7 +62,7 @@ typical:
   # Chosen to match the focus above.
   topics: [arrays, strings, hash-map, two-pointers, sliding-window, trees]
   problems: [product-except-self, subarray-sum, longest-unique-substring, kth-largest, top-k-frequent,
-    valid-palindrome, three-sum, merge-intervals, lowest-common-ancestor, subsets]
+    valid-palindrome, three-sum, merge-intervals, lowest-common-ancestor-of-a-binary-tree, subsets]
   themes: [impact, teamwork, problem-solving, social, product]
   questions: [news-feed, chat-system, url-shortener, video-streaming]
 facts:

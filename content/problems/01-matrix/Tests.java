@@ -13,6 +13,7 @@ public final class Tests implements TestSuite {
         suite.edge("a zero at the top right", rows(ints(1, 1, 0), ints(1, 1, 1), ints(1, 1, 1)));
         suite.edge("a zero at the bottom left", rows(ints(1, 1, 1), ints(1, 1, 1), ints(0, 1, 1)));
         suite.random("few zeros", 60, r -> sparse(r, r.between(1, 8), r.between(1, 8)));
+        suite.random("larger matrices", 30, r -> sparse(r, r.between(12, 24), r.between(12, 24)));
         suite.scale(
                 "the lower half is zeros",
                 sizesUpTo(90_000),
@@ -22,6 +23,8 @@ public final class Tests implements TestSuite {
                 sizesUpTo(90_000),
                 (r, n) -> zerosFrom(side(n), side(n), side(n) * side(n) - 1));
         suite.extreme("a long strip with one zero", zerosFrom(18, 5000, 89_999));
+        suite.extreme("a tall strip with one zero", zerosFrom(5000, 2, 9_999));
+        suite.extreme("one zero at the top right of a large matrix", oneZero(250, 0, 249));
     }
 
     private static Input sparse(Rand r, int rows, int columns) {
@@ -53,6 +56,15 @@ public final class Tests implements TestSuite {
                     "there are 1 to " + sideMax + " columns");
             require(row.length == grid[0].length, "all rows have the same length");
         }
+    }
+
+    private static Input oneZero(int side, int row, int column) {
+        int[][] mat = new int[side][side];
+        for (int[] cells : mat) {
+            Arrays.fill(cells, 1);
+        }
+        mat[row][column] = 0;
+        return input((Object) mat);
     }
 
     static void valid(int[][] mat) {

@@ -24,8 +24,15 @@ public final class Tests implements TestSuite {
                 "a late link between two groups",
                 accounts("Bo a@x b@x", "Bo c@x d@x", "Bo e@x b@x", "Bo f@x d@x", "Bo e@x f@x"));
         suite.edge("two addresses with the same Java hash code", accounts("Ana an@x", "Bo c0@x"));
+        suite.edge(
+                "addresses that differ only in a dot", accounts("Bo a.b@x", "Bo ab@x", "Bo ab@x."));
+        suite.edge(
+                "addresses that are parts of each other", accounts("Bo a@x", "Bo a@xy", "Bo ba@x"));
+        suite.edge(
+                "name and address read alike when joined", accounts("An a@x", "A na@x", "an b@x"));
         suite.random("few addresses", 40, r -> people(r, r.between(1, 7), 6));
         suite.random("long chains", 30, r -> people(r, r.between(8, 14), 14));
+        suite.random("chains with gaps, in any order", 30, Tests::brokenChain);
         suite.scale(
                 "one long chain",
                 sizesUpTo(20_000),
@@ -48,6 +55,7 @@ public final class Tests implements TestSuite {
                         IntStream.range(0, 20_000)
                                 .mapToObj(i -> "Bo a@x b@x c@x d@x e@x f@x " + i + "@x")
                                 .toArray(String[]::new)));
+        suite.extreme("nine different addresses in every account", nineAddresses(4_000));
     }
 
     private static Input accounts(String... accounts) {
@@ -62,6 +70,23 @@ public final class Tests implements TestSuite {
             for (int number : r.ints(r.between(1, 3), 1, addresses)) {
                 accounts[i] += " " + number + "@" + name;
             }
+        }
+        return accounts(accounts);
+    }
+
+    private static Input brokenChain(Rand r) {
+        return accounts(
+                Arrays.stream(r.permutation(r.between(15, 40)))
+                        .filter(i -> i == 0 || r.chance(0.93))
+                        .mapToObj(i -> "Bo " + i + "@x " + (i + 1) + "@x")
+                        .toArray(String[]::new));
+    }
+
+    private static Input nineAddresses(int n) {
+        String[] accounts = new String[n];
+        Arrays.fill(accounts, "A");
+        for (int i = 0; i < 9 * n; i++) {
+            accounts[i % n] += " " + Integer.toString(36 + i, 36) + "@";
         }
         return accounts(accounts);
     }

@@ -25,14 +25,22 @@ public final class Tests implements TestSuite {
         suite.edge("one number is far longer", "1" + "0".repeat(80), "1");
         suite.edge("both numbers fit into an int, but not the sum", "1".repeat(31), "1".repeat(31));
         suite.edge("both numbers fit into a long, but not the sum", "1".repeat(63), "1".repeat(63));
+        suite.edge("long numbers with zeros in the middle", "1" + "0".repeat(200) + "1", "11");
+        suite.edge(
+                "two long numbers whose digits are opposites",
+                "10".repeat(100),
+                "1" + "01".repeat(99));
+        suite.extreme("10,000 ones plus 10,000 ones", "1".repeat(10_000), "1".repeat(10_000));
         suite.random("short numbers", 60, r -> numbers(r, r.between(1, 5), r.between(1, 5)));
         suite.random("long numbers", 20, r -> numbers(r, r.between(20, 90), r.between(20, 90)));
+        suite.random("long runs of equal digits", 30, r -> input(runs(r), runs(r)));
         suite.scale("any digits", sizesUpTo(100_000), (r, n) -> numbers(r, n, n));
         suite.scale(
                 "a carry runs through all digits",
                 sizesUpTo(100_000),
                 (r, n) -> input("1".repeat(n), "1"));
         suite.extreme("two long numbers of ones", "1".repeat(50_000), "1".repeat(50_000));
+        suite.extreme("a carry runs through 2,000 digits", "1", "1".repeat(2_000));
     }
 
     private static Input numbers(Rand r, int digitsOfA, int digitsOfB) {
@@ -41,6 +49,14 @@ public final class Tests implements TestSuite {
 
     private static String number(Rand r, int digits) {
         return digits == 1 ? r.pick("0", "1") : "1" + r.word(digits - 1, "01");
+    }
+
+    private static String runs(Rand r) {
+        var digits = new StringBuilder("1");
+        for (int runs = r.between(1, 5); runs > 0; runs--) {
+            digits.append(r.pick("0", "1").repeat(r.pick(1, 7, 15, 30, 31, 32, 63, 64)));
+        }
+        return digits.toString();
     }
 
     static void valid(String a, String b) {
@@ -56,5 +72,11 @@ public final class Tests implements TestSuite {
                 number.chars().allMatch(c -> c == '0' || c == '1'),
                 name + " has only the digits 0 and 1");
         require(number.equals("0") || number.startsWith("1"), name + " has no leading zeros");
+    }
+
+    static void known(String a, String b) {
+        require(
+                a.length() <= 10_000 && b.length() <= 10_000,
+                "What if the numbers have 100,000 digits?");
     }
 }

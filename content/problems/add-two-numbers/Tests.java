@@ -33,12 +33,21 @@ public final class Tests implements TestSuite {
                 digits(Long.MAX_VALUE));
         suite.edge("more digits than any number type has", nines(40), list(1));
         suite.edge("2^53 plus one", digits(1L << 53), digits(1));
+        suite.edge("100 nines plus 100 nines", nines(100), nines(100));
+        suite.edge("a carry runs through 100 digits", list(1), nines(100));
+        suite.edge(
+                "only zeros between the ends of the sum",
+                list(1),
+                digits(1_000_000_000_000_000_000L));
         suite.random("short numbers", 40, r -> amounts(r, r.between(1, 4), r.between(1, 4)));
         suite.random("longer numbers", 20, r -> amounts(r, r.between(1, 50), r.between(1, 50)));
         suite.random(
                 "zeros and nines",
                 20,
                 r -> input(extremes(r, r.between(1, 8)), extremes(r, r.between(1, 8))));
+        suite.random("long runs of zeros and nines", 30, r -> input(runs(r), runs(r)));
+        suite.random("almost every column sums to nine", 30, Tests::almostNines);
+        suite.scale("up to 100 digits", ints(12, 25, 50, 100), (r, n) -> amounts(r, n, n));
         suite.scale("the same length", sizesUpTo(50_000), (r, n) -> amounts(r, n, n));
         suite.scale(
                 "the carry runs through", sizesUpTo(50_000), (r, n) -> input(nines(n), list(1)));
@@ -76,6 +85,23 @@ public final class Tests implements TestSuite {
         return list(Arrays.stream(digits).map(digit -> 9 * digit).toArray());
     }
 
+    private static ListValue runs(Rand r) {
+        int[] digits = new int[r.between(20, 100)];
+        for (int i = 0; i < digits.length; i++) {
+            digits[i] = i > 0 && r.chance(0.92) ? digits[i - 1] : r.pick(0, 9);
+        }
+        digits[digits.length - 1] = r.pick(1, 9);
+        return list(digits);
+    }
+
+    private static Input almostNines(Rand r) {
+        int n = r.between(20, 100);
+        int[] first = r.ints(n, 1, 8);
+        int[] second = Arrays.stream(first).map(digit -> 9 - digit).toArray();
+        second[r.between(0, n - 1)]++;
+        return input(list(first), list(second));
+    }
+
     static void valid(ListValue first, ListValue second) {
         number(first, "first");
         number(second, "second");
@@ -90,5 +116,11 @@ public final class Tests implements TestSuite {
         require(
                 n == 1 || digits[n - 1] != 0,
                 "the last node of " + name + " is its leading digit and must not be 0");
+    }
+
+    static void known(ListValue first, ListValue second) {
+        require(
+                first.values().length <= 100 && second.values().length <= 100,
+                "What if the numbers have 200,000 digits?");
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: Can the two numbers have different lengths?
-    answer: The lengths can differ. Each list has 1 to 200,000 digits, so you may have to add a single digit to a huge number.
+    answer: The lengths can differ. Each list has 1 to 100 digits, so you may have to add a single digit to a huge number.
     phrasings:
       - Are both lists equally long?
       - Can a list be empty?

@@ -9,6 +9,7 @@ public final class Tests implements TestSuite {
     private static final int LENGTH_MAX = 100;
     private static final int LETTERS_MAX = 500_000;
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz";
+    private static final String KEYBOARD = "qwertyuiopasdfghjklzxcvbnm";
 
     @Override
     public void define(Suite suite) {
@@ -34,15 +35,30 @@ public final class Tests implements TestSuite {
         suite.edge("the difference is at the last letter", words("aab aaa"));
         suite.edge("two letters have to wait for a third", words("ca cb a c"));
         suite.edge("two ways to the last letter", words("da db a c ba bc"));
+        suite.edge("a contradiction between six letters", words("d b f a e c d"));
+        suite.edge(
+                "a contradiction spread over many pairs", words("ab ac bc bd cd ce de df ef eb"));
+        suite.edge("a short and a long way to a letter", words("fe fa ee ed ec eb ea"));
+        suite.edge(
+                "long words differ at the last letter",
+                words("a".repeat(99) + "b " + "a".repeat(100)));
+        suite.edge("a long word, then its prefix", words("a".repeat(100) + " " + "a".repeat(99)));
         suite.random("sorted, few letters", 40, r -> sorted(r, r.between(2, 12), 4, 3));
         suite.random("sorted, more letters", 20, r -> sorted(r, r.between(4, 20), 6, 5));
         suite.random("almost sorted", 25, Tests::almostSorted);
         suite.random("any order", 20, r -> input((Object) r.words(r.between(2, 4), 1, 3, "abcd")));
+        suite.random("many words, almost sorted", 30, Tests::oneMoved);
         suite.scale("ten letters per word", sizesUpTo(LETTERS_MAX), (r, n) -> large(r, n / 10, 10));
         suite.scale(
                 "a hundred letters per word",
                 sizesUpTo(LETTERS_MAX),
                 (r, n) -> large(r, n / 100, 100));
+        suite.extreme("all 26 letters in one chain", words(String.join(" ", KEYBOARD.split(""))));
+        suite.extreme(
+                "a contradiction between 26 letters", words(KEYBOARD.replaceAll(".", "$0 ") + "q"));
+        suite.extreme(
+                "only the last of 50,000 words contradicts",
+                words("a " + "b ".repeat(49_998) + "a"));
     }
 
     /// Words with a space between them, as the only argument.
@@ -87,6 +103,12 @@ public final class Tests implements TestSuite {
             renamed[i] = new String(word);
         }
         return renamed;
+    }
+
+    private static Input oneMoved(Rand r) {
+        String[] words = sortedWords(r, r.between(10, 30), 5, 6);
+        words[r.between(0, words.length - 1)] = r.pick(words);
+        return input((Object) words);
     }
 
     static void valid(String[] words) {

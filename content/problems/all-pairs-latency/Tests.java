@@ -79,8 +79,10 @@ public final class Tests implements TestSuite {
         suite.random("few links", 40, r -> cloud(r, r.between(1, 6), 1));
         suite.random("many links", 20, r -> cloud(r, r.between(2, 5), 4));
         suite.random("rings with other links", 40, r -> ring(r, r.between(3, 7)));
+        suite.random("longer rings with other links", 20, r -> ring(r, r.between(10, 24)));
         suite.scale("dense cloud", doubling(10, 5), Tests::dense);
         suite.scale("long way around", doubling(10, 5), Tests::line);
+        suite.extreme("a ring of 70 regions in random order", ring(Rand.seeded(70), 70));
     }
 
     private static int[][] allPairs(int regions) {

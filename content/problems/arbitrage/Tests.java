@@ -102,11 +102,18 @@ public final class Tests implements TestSuite {
         suite.random("many trades", 30, r -> anyRates(r, r.between(2, 4), 0.2));
         suite.random("markets without a gain", 20, r -> input((Object) market(r, r.between(2, 6))));
         suite.random("markets with one rate raised", 30, r -> raised(r, r.between(2, 6)));
+        suite.random(
+                "one long cycle in any order", 30, r -> cycle(r, r.between(5, 7), r.chance(0.5)));
         suite.scale(
                 "no gain on the longest way", doubling(8, 5), (r, n) -> input((Object) slopes(n)));
         suite.scale("a gain around all currencies", doubling(8, 5), (r, n) -> around(n));
         suite.extreme("each path is a little better than the one before", betterAndBetter(34));
         suite.extreme("a losing cycle through huge amounts", upAndDown(107));
+        suite.extreme("a gaining cycle through tiny amounts", downAndUp(121));
+        suite.extreme("the smallest gain behind huge amounts", behindLargest(1.000101));
+        suite.extreme("the smallest loss behind huge amounts", behindLargest(0.999899));
+        suite.extreme("a shuffled cycle of 128 barely gains", cycle(Rand.seeded(1), 128, true));
+        suite.extreme("a shuffled cycle of 128 barely loses", cycle(Rand.seeded(1), 128, false));
     }
 
     private static Input table(double[]... rates) {
@@ -245,6 +252,44 @@ public final class Tests implements TestSuite {
         for (int i = 0; i < n; i++) {
             rates[i][i] = 1;
             rates[i][(i + 1) % n] = i < n / 2 ? RATE_MAX : RATE_MIN;
+        }
+        return table(rates);
+    }
+
+    private static Input downAndUp(int n) {
+        double[][] rates = new double[n][n];
+        for (int i = 0; i < n; i++) {
+            rates[i][i] = 1;
+            rates[i][(i + 1) % n] = i == n - 1 ? 2 : i < n / 2 ? RATE_MIN : RATE_MAX;
+        }
+        return table(rates);
+    }
+
+    /// A chain of the largest rates leads to two currencies that trade at this rate both ways.
+    private static Input behindLargest(double rate) {
+        int n = CURRENCIES_MAX;
+        double[][] rates = new double[n][n];
+        for (int i = 0; i < n; i++) {
+            rates[i][i] = 1;
+            if (i > 0) {
+                rates[i - 1][i] = i == n - 1 ? rate : RATE_MAX;
+            }
+        }
+        rates[n - 1][n - 2] = rate;
+        return table(rates);
+    }
+
+    /// The cycle through all currencies barely gains or barely loses.
+    private static Input cycle(Rand r, int n, boolean gains) {
+        int[] order = r.permutation(n);
+        int[] value = r.ints(n, 1, 20);
+        double factor = gains ? 1.0002 : 0.9998;
+        double[][] rates = new double[n][n];
+        for (int i = 0; i < n; i++) {
+            int from = order[i];
+            int to = order[(i + 1) % n];
+            rates[from][from] = 1;
+            rates[from][to] = rounded(factor * value[from] / value[to]);
         }
         return table(rates);
     }

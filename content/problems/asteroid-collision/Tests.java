@@ -29,11 +29,19 @@ public final class Tests implements TestSuite {
         suite.edge("everything explodes", ints(1, 2, 3, -3, -2, -1));
         suite.edge("a new one arrives after the others are gone", ints(2, -2, 7, -3));
         suite.edge("the largest asteroids", ints(SIZE_MAX, -SIZE_MAX, SIZE_MAX, -1));
+        suite.edge(
+                "large sizes that differ by 1",
+                ints(SIZE_MAX - 1, -SIZE_MAX, SIZE_MAX, 1 - SIZE_MAX));
         suite.random("few sizes", 60, r -> belt(r, r.between(1, 8), 3));
         suite.random("more asteroids", 30, r -> belt(r, r.between(15, 60), 20));
+        suite.random("many asteroids of two sizes", 30, r -> belt(r, r.between(20, 60), 2));
         suite.scale("two fronts destroy each other", sizesUpTo(COUNT_MAX), (r, n) -> twoFronts(n));
         suite.scale("the last one destroys all others", sizesUpTo(COUNT_MAX), Tests::lastOneWins);
         suite.scale("both directions mixed", sizesUpTo(COUNT_MAX), (r, n) -> belt(r, n, SIZE_MAX));
+        suite.extreme(
+                "many equal asteroids, and almost all survive", runs(-1, 66_000, 1, 66_000, -1));
+        suite.extreme(
+                "two fronts of equal asteroids, and one is left", runs(1, 70_000, -1, 69_998, -1));
     }
 
     private static Input belt(Rand r, int n, int sizeMax) {
@@ -57,6 +65,13 @@ public final class Tests implements TestSuite {
         int[] asteroids = r.ints(n, 1, SIZE_MAX - 1);
         asteroids[n - 1] = -SIZE_MAX;
         return input(asteroids);
+    }
+
+    private static int[] runs(int first, int firstCount, int second, int secondCount, int last) {
+        int[] asteroids = new int[firstCount + secondCount + 1];
+        Arrays.setAll(asteroids, i -> i < firstCount ? first : second);
+        asteroids[asteroids.length - 1] = last;
+        return asteroids;
     }
 
     static void valid(int[] asteroids) {

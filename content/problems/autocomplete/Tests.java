@@ -75,9 +75,18 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "two queries with the same Java hash code",
                 calls("gbevkfc 1", "top zmhifis", "zmhifis 2", "top gbevkfc"));
+        suite.edge(
+                "queries go on with z after the prefix",
+                calls("azz 3", "az 2", "azzz 4", "b 9", "top a"));
+        suite.edge(
+                "spaces at both ends",
+                calls(" a 1", "a 2", "a  3", "  4", "top  ", "top a", "top a "));
         suite.random("two letters", 60, r -> mixed(r, r.between(6, 25), 4, 5));
         suite.random("longer queries", 20, r -> mixed(r, r.between(60, 120), 5, 20));
+        suite.random("a few queries overtake each other", 30, r -> rivals(r, "", 1, 3));
+        suite.random("long queries with large weights", 20, Tests::heavyRivals);
         suite.scale("short prefixes", sizesUpTo(30_000), Tests::shortPrefixes);
+        suite.extreme("a few queries are added thousands of times", repeated());
     }
 
     /// A question is written `top prefix`, and `query 5` adds five.
@@ -130,6 +139,34 @@ public final class Tests implements TestSuite {
             }
         }
         return input(box.build());
+    }
+
+    private static Input heavyRivals(Rand r) {
+        return rivals(r, r.word(r.between(10, 45), "az "), WEIGHT_MAX - 2, WEIGHT_MAX);
+    }
+
+    /// Queries that begin with `stem` are added again and again.
+    private static Input rivals(Rand r, String stem, int lightest, int heaviest) {
+        String[] endings = r.words(r.between(5, 14), 1, 4, "az ");
+        var box = constructed();
+        for (int i = 0; i < 40; i++) {
+            String query = stem + r.pick(endings);
+            box.call("add", query, r.between(lightest, heaviest));
+            box.call("top", query.substring(0, r.between(1, stem.length() + 1)));
+        }
+        return input(box.build());
+    }
+
+    /// Two totals grow to trillions and differ by 1.
+    private static Calls repeated() {
+        var box = constructed().call("add", "ab", 1).call("add", "ac", 5);
+        for (int i = 0; i < 19_000; i++) {
+            box.call("add", i % 2 == 0 ? "a" : "ab", WEIGHT_MAX);
+            if (i % 25 == 24) {
+                box.call("top", "a");
+            }
+        }
+        return box.build();
     }
 
     static void valid(Calls box) {

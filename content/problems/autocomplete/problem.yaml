@@ -2,7 +2,8 @@ name: Autocomplete
 difficulty: hard
 category: trees-and-graphs
 topics: [trie, trees, hash-map, strings, design]
-aliases: [Design Search Autocomplete System, LeetCode 642, LeetCode 1268, typeahead, search suggestions, top k]
+aliases: [Design Search Autocomplete System, typeahead, search suggestions, top k]
+similarTo: [LeetCode 642, LeetCode 1268]
 class: Autocomplete
 constructor: ""
 methods: ["add(query: string, weight: int)", "top(prefix: string) -> string[]"]

@@ -31,9 +31,21 @@ public final class Tests implements TestSuite {
         suite.edge("both delete a different letter", "ax#b", "ay#b");
         suite.edge("deleted letters are the same, the others aren't", "xc#", "yc#");
         suite.edge("the same length, but one backspace less", "ab#c", "abxc");
+        suite.edge("different texts with the same hash code", "rnhtnbqh", "gzfgtwso");
+        suite.edge("256 backspaces in a row", "a" + "b".repeat(256) + "#".repeat(256), "a");
+        suite.edge("a Thue-Morse text and its opposite", thueMorse("ab"), thueMorse("ba"));
         suite.random("two letters", 80, r -> twice(r, r.between(1, 9), "ab#"));
         suite.random("almost the same text", 40, r -> retyped(r, r.between(2, 30)));
+        suite.random("one letter in a long text may differ", 30, Tests::oneLetter);
         suite.scale("a long text with long corrections", sizesUpTo(LENGTH_MAX), Tests::corrected);
+        suite.extreme(
+                "the longest texts differ only in the middle",
+                "a".repeat(LENGTH_MAX),
+                "a".repeat(100_000) + "b" + "a".repeat(99_999));
+        suite.extreme(
+                "more backspaces than 100,000",
+                "a".repeat(99_998) + "#".repeat(100_001) + "b",
+                "b");
     }
 
     private static Input twice(Rand r, int length, String alphabet) {
@@ -59,6 +71,22 @@ public final class Tests implements TestSuite {
     private static Input corrected(Rand r, int n) {
         String text = r.word(n / 3, "abcdefghij");
         return input(text + r.word(n / 3, "xyz") + "#".repeat(n / 3), text + "x#".repeat(n / 3));
+    }
+
+    private static String thueMorse(String letters) {
+        var text = new StringBuilder();
+        for (int i = 0; i < 1_024; i++) {
+            text.append(letters.charAt(Integer.bitCount(i) % 2));
+        }
+        return text.toString();
+    }
+
+    private static Input oneLetter(Rand r) {
+        String before = r.word(r.between(10, 80), "abc");
+        String after = r.word(r.between(10, 80), "abc");
+        return input(
+                withMistakes(r, before + "a" + after),
+                withMistakes(r, before + r.word(1, "abc") + after));
     }
 
     static void valid(String s, String t) {

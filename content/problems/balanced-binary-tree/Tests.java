@@ -38,17 +38,28 @@ public final class Tests implements TestSuite {
         suite.edge("a full tree and one more node", filledTree(16, i -> i));
         suite.edge("large values", tree(VALUE_MAX, -VALUE_MAX, VALUE_MAX));
         suite.edge("only a deep node with two children isn't balanced", unbalancedDeepInside());
+        suite.edge("eight levels with the fewest nodes", sparse(Rand.seeded(1), 8, 1, -1));
+        suite.edge("twelve levels with the fewest nodes", sparse(Rand.seeded(2), 12, 1, -1));
+        suite.edge("a full tree beside the thinnest balanced one", fullBesideThin(9));
         suite.random("small trees", 60, r -> input(r.binaryTree(r.between(2, 7), 0, 9)));
         suite.random("balanced trees", 20, r -> input(balanced(r, r.between(2, 5), 0)));
         suite.random(
                 "balanced trees without their last leaf",
                 30,
                 r -> input(balanced(r, r.between(3, 5), 1)));
+        suite.random(
+                "tall balanced trees", 20, r -> input(sparse(r, r.between(6, 9), r.unit(), -1)));
+        suite.random(
+                "tall trees with one short side",
+                40,
+                r -> input(sparse(r, r.between(6, 9), 0.7, r.between(0, 30))));
         suite.scale(
                 "a chain to the left", sizesUpTo(50_000), (r, n) -> input(leftChain(n, d -> 0)));
         suite.scale(
                 "a chain to the right", sizesUpTo(50_000), (r, n) -> input(rightChain(n, d -> 0)));
         suite.scale("a full tree", sizesUpTo(50_000), (r, n) -> input(filledTree(n, i -> i % 9)));
+        suite.extreme("21 levels with the fewest nodes", sparse(Rand.seeded(3), 21, 1, -1));
+        suite.extreme("the most nodes, all equal", filledTree(NODES_MAX, i -> 0));
     }
 
     /// The leaves are on levels 3, 4 and 5.
@@ -90,6 +101,39 @@ public final class Tests implements TestSuite {
                 levels.add(null);
             } else if (node / 4 != leaf) {
                 levels.add(node);
+            }
+        }
+        return new TreeValue(levels);
+    }
+
+    /// @param uneven the probability that a node's subtrees differ in height
+    /// @param flaw the place in level order where they differ by 2, if the node is high enough
+    private static TreeValue sparse(Rand r, int height, double uneven, int flaw) {
+        List<Integer> levels = new ArrayList<>();
+        List<Integer> heights = new ArrayList<>(List.of(height));
+        for (int i = 0; i < heights.size(); i++) {
+            int h = heights.get(i);
+            if (h <= 0) {
+                levels.add(null);
+                continue;
+            }
+            levels.add(0);
+            int other = h - (i == flaw ? 3 : r.chance(uneven) ? 2 : 1);
+            heights.addAll(r.chance(0.5) ? List.of(h - 1, other) : List.of(other, h - 1));
+        }
+        return new TreeValue(levels);
+    }
+
+    /// The left subtree is full. The right one has one level less and as few nodes as possible.
+    private static TreeValue fullBesideThin(int height) {
+        List<Integer> levels = new ArrayList<>(List.of(0));
+        List<int[]> subtrees = new ArrayList<>(List.of(ints(height, 1), ints(height - 1, 2)));
+        for (int i = 0; i < subtrees.size(); i++) {
+            int h = subtrees.get(i)[0];
+            int step = subtrees.get(i)[1];
+            levels.add(h > 0 ? Integer.valueOf(0) : null);
+            if (h > 0) {
+                subtrees.addAll(List.of(ints(h - 1, step), ints(h - step, step)));
             }
         }
         return new TreeValue(levels);

@@ -18,8 +18,12 @@ public final class Tests implements TestSuite {
         suite.edge("a space before a negation", "1-(  -2)");
         suite.edge("a sum after parentheses", "1-(2+3)-(4-(5-6))+70");
         suite.edge("large values cancel out", "2147483647-(2147483647-2000000000)-1999999999");
+        suite.edge("groups that end in the same digits", "(2-3)-(12-3)+(2-31)-(2-3)-((2-3)-112)");
+        suite.edge("large numbers that differ by one", "16777217-16777216+(2147483645-2147483646)");
+        suite.edge("long gaps", "1 - ( - ( 2 - 30 ) ) - 4".replace(" ", " ".repeat(300)));
         suite.random("flat expressions", 20, r -> input(expression(r, 0)));
         suite.random("nested expressions", 60, r -> input(expression(r, r.between(1, 3))));
+        suite.random("deep nesting with mixed signs", 30, r -> nested(r, r.between(5, 140)));
         suite.scale(
                 "deep nesting",
                 sizesUpTo(200_000),
@@ -40,6 +44,15 @@ public final class Tests implements TestSuite {
             text.append(terms > 1 ? r.pick("+", "-", " + ", "- ") : r.pick("", "", " "));
         }
         return text.toString();
+    }
+
+    private static Input nested(Rand r, int depth) {
+        String text = "7";
+        for (int i = 0; i < depth; i++) {
+            String before = r.pick("", "-", r.between(1, 99) + "+", r.between(1, 99) + "-");
+            text = before + "(" + text + ")" + r.pick("+", "-") + r.between(1, 99);
+        }
+        return input(text);
     }
 
     static void valid(String s) {

@@ -1,5 +1,7 @@
 import static onsite.tests.Values.*;
 
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -27,6 +29,15 @@ public final class Tests implements TestSuite {
         suite.random("any prices", 40, r -> input(r.ints(r.between(4, 14), 0, PRICE_MAX)));
         suite.scale(
                 "many days", doubling(DAYS_MAX / 16, 5), (r, n) -> input(r.ints(n, 0, PRICE_MAX)));
+        suite.extreme("a slow rise with many dips", days(900, i -> i + i % 2 * 2));
+        suite.extreme("a slow fall with many peaks", days(900, i -> 900 - i + i % 2 * 3));
+        suite.extreme("up and down for 101 days", days(101, i -> i % 2 * (500 + i * i % 17)));
+        suite.extreme("a large profit every three days", days(DAYS_MAX, i -> i % 3 == 1 ? 999 : 0));
+        suite.extreme("the price rises very slowly", days(70_000, i -> (i + 1) / 7_000));
+    }
+
+    private static int[] days(int n, IntUnaryOperator price) {
+        return IntStream.range(0, n).map(price).toArray();
     }
 
     static void valid(int[] prices) {

@@ -36,6 +36,8 @@ public final class Tests implements TestSuite {
         suite.random("short arrays", 60, r -> any(r, r.between(1, 9), 10));
         suite.random("longer arrays", 30, r -> any(r, r.between(15, 60), 80));
         suite.random("large values", 20, r -> any(r, r.between(5, 40), GREATEST));
+        suite.random("huge values close together", 30, Tests::crowded);
+        suite.random("one value far from all others", 30, Tests::outlier);
         suite.scale("one of the last", sizesUpTo(LENGTH_MAX), Tests::oneOfTheLast);
     }
 
@@ -47,6 +49,22 @@ public final class Tests implements TestSuite {
     private static Input oneOfTheLast(Rand r, int n) {
         int[] nums = r.sortedDistinctInts(n, LEAST, GREATEST);
         return input(nums, nums[n - r.between(1, 9)]);
+    }
+
+    private static Input crowded(Rand r) {
+        int low = r.pick(LEAST, 1_000_000_000, GREATEST - 99);
+        return input(
+                r.sortedDistinctInts(r.between(10, 70), low, low + 99), low + r.between(0, 99));
+    }
+
+    private static Input outlier(Rand r) {
+        int[] nums = r.sortedDistinctInts(r.between(70, 200), -150, 150);
+        if (r.chance(0.5)) {
+            nums[0] = LEAST;
+        } else {
+            nums[nums.length - 1] = GREATEST;
+        }
+        return input(nums, r.pick(nums));
     }
 
     static void valid(int[] nums, int target) {

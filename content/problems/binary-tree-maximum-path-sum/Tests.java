@@ -1,6 +1,8 @@
 import static onsite.tests.Shapes.*;
 import static onsite.tests.Values.*;
 
+import java.util.ArrayList;
+import java.util.List;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -32,10 +34,16 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "a chain with positive and negative values", zigzag(8, d -> d % 3 == 1 ? -4 : 3));
         suite.edge("a long chain of the largest values", leftChain(70, depth -> VALUE_MAX));
+        suite.edge(
+                "a long bad stretch is worth crossing", zigzag(40, d -> d % 39 == 0 ? 999 : -26));
+        suite.edge(
+                "the best node is below many bad ones",
+                zigzag(40, d -> d == 39 ? -999 : -VALUE_MAX));
         suite.random("small trees", 80, r -> input(r.binaryTree(r.between(1, 8), -5, 5)));
         suite.random("mostly negative", 20, r -> input(r.binaryTree(r.between(5, 15), -9, 2)));
         suite.random(
                 "larger trees", 30, r -> input(r.binaryTree(r.between(15, 50), -1_000, 1_000)));
+        suite.random("deep, narrow trees", 40, r -> input(narrow(r, r.between(8, 25), -9, 9)));
         suite.scale(
                 "a chain to the left",
                 sizesUpTo(50_000),
@@ -48,6 +56,24 @@ public final class Tests implements TestSuite {
                 "a full tree",
                 sizesUpTo(50_000),
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
+        suite.extreme("a sum of almost fifty million", leftChain(49_999, depth -> 999));
+        suite.extreme(
+                "only the last of the most nodes is positive",
+                filledTree(NODES_MAX, i -> i == NODES_MAX - 1 ? 1 : -1));
+    }
+
+    /// A tree with at most four nodes on each level.
+    private static TreeValue narrow(Rand r, int depth, int low, int high) {
+        List<Integer> levels = new ArrayList<>(List.of(r.between(low, high)));
+        int width = 1;
+        for (int level = 1; level < depth; level++) {
+            int places = 2 * width;
+            width = r.between(1, Math.min(places, 4));
+            for (int place : r.permutation(places)) {
+                levels.add(place < width ? Integer.valueOf(r.between(low, high)) : null);
+            }
+        }
+        return new TreeValue(levels);
     }
 
     static void valid(TreeValue root) {

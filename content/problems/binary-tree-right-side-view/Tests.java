@@ -1,6 +1,7 @@
 import static onsite.tests.Shapes.*;
 import static onsite.tests.Values.*;
 
+import java.util.ArrayList;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -33,6 +34,7 @@ public final class Tests implements TestSuite {
         suite.edge("a chain that turns at each node", zigzag(80, depth -> depth));
         suite.random("small trees", 50, r -> input(r.binaryTree(r.between(1, 9), 0, 9)));
         suite.random("larger trees", 30, r -> input(r.binaryTree(r.between(15, 50), -100, 100)));
+        suite.random("deep and narrow trees", 30, r -> narrow(r, r.between(8, 90)));
         suite.scale(
                 "a chain to the left",
                 sizesUpTo(50_000),
@@ -45,6 +47,22 @@ public final class Tests implements TestSuite {
                 "a full tree",
                 sizesUpTo(50_000),
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
+        suite.extreme("a level of more than 32,768 nodes", filledTree(NODES_MAX, i -> i % 7));
+    }
+
+    /// One to four nodes on each level, so that branches end and others come into view.
+    private static Input narrow(Rand r, int depth) {
+        var levels = new ArrayList<Integer>();
+        levels.add(0);
+        int width = 1;
+        for (int level = 1; level < depth; level++) {
+            int[] places = r.permutation(2 * width);
+            width = Math.min(places.length, r.pick(1, 2, 3, 3, 4, 4, 4, 4));
+            for (int place : places) {
+                levels.add(place < width ? Integer.valueOf(r.between(-99, 99)) : null);
+            }
+        }
+        return input(new TreeValue(levels));
     }
 
     static void valid(TreeValue root) {

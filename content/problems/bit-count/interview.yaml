@@ -1,6 +1,6 @@
 clarifications:
   - question: Does the sign bit count?
-    answer: Count all 64 bits, including the top one.
+    answer: n isn't negative at first. In the follow-up, count all 64 bits, including the top one.
     phrasings:
       - Should I treat n as unsigned?
       - How do I count a negative number?

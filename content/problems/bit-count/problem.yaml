@@ -7,4 +7,4 @@ signature: "bitCount(n: long) -> int"
 knownAs: hammingWeight
 checker: exact
 complexity: {time: "1", space: "1"}
-limits: {without: [library-bit-count]}
+limits: {followUpWithout: [library-bit-count]}

@@ -28,11 +28,17 @@ public final class Tests implements TestSuite {
         suite.edge("the first and the last letters of both alphabets", transform("zAaZ"));
         suite.edge("long runs", transform("aaaabbbbaaaabbbb"));
         suite.edge("a longer word", transform("Mississippi"));
+        suite.edge("every letter twice", transform(LETTERS + new StringBuilder(LETTERS).reverse()));
+        suite.edge(
+                "long repeats that differ at the end",
+                transform("ab".repeat(20) + "c" + "ab".repeat(21)));
         suite.random("two letters", 60, r -> transform(r.word(r.between(0, 15), "ab")));
         suite.random("few letters", 40, r -> transform(r.word(r.between(1, 30), "abcC")));
         suite.random("many letters", 20, r -> transform(r.word(r.between(10, 60), LETTERS)));
         suite.scale("random letters", sizesUpTo(100_000), Tests::randomText);
         suite.scale("one letter", sizesUpTo(100_000), (r, n) -> input("m".repeat(n - 1) + "$"));
+        suite.extreme("a very long run, then another letter", "z$" + "y".repeat(140_000));
+        suite.extreme("a very long text", randomText(Rand.seeded(1), 140_000));
     }
 
     private static Input transform(String text) {

@@ -1,6 +1,9 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import onsite.tests.*;
 
 /// A circle that was added to an otherwise possible batch is the only reason for `false`.
@@ -72,12 +75,23 @@ public final class Tests implements TestSuite {
         suite.random("possible batches", 20, r -> batch(r, r.between(2, 30), false));
         suite.random("batches with one more dependency", 20, r -> batch(r, r.between(2, 30), true));
         suite.random("a cycle in the middle of a long chain", 12, Tests::chainWithCycle);
+        suite.random("very many dependencies, one may be reversed", 30, Tests::dense);
         suite.scale("one long chain", sizesUpTo(75_000), Tests::chain);
         suite.scale("ladder", sizesUpTo(75_000), Tests::ladder);
         suite.extreme(
                 "many jobs and one short cycle",
                 JOBS_MAX,
                 rows(ints(0, 1), ints(42_949, 67_297), ints(67_297, 42_949)));
+        suite.extreme(
+                "a job waits for itself beside a job above 65,535",
+                70_000,
+                rows(ints(0, 65_537), ints(1, 1), ints(1, 65_537)));
+        suite.extreme("a single cycle of 5,000 jobs", 5_000, Shapes.ring(5_000));
+        suite.extreme("one job waits for 65,536 others", 65_537, Shapes.star(65_537));
+        suite.extreme(
+                "two jobs with large numbers wait for job 0",
+                JOBS_MAX,
+                rows(ints(42_950, 0), ints(32_704, 0)));
     }
 
     private static Input anyPairs(Rand r, int jobs) {
@@ -85,7 +99,7 @@ public final class Tests implements TestSuite {
         for (int i = 0; i < dependencies.length; i++) {
             dependencies[i] = r.ints(2, 0, jobs - 1);
         }
-        return input(jobs, dependencies);
+        return input(jobs, distinct(dependencies));
     }
 
     private static Input batch(Rand r, int jobs, boolean oneMore) {
@@ -94,7 +108,7 @@ public final class Tests implements TestSuite {
             pairs = Arrays.copyOf(pairs, pairs.length + 1);
             pairs[pairs.length - 1] = r.ints(2, 0, jobs - 1);
         }
-        return input(jobs, pairs);
+        return input(jobs, distinct(pairs));
     }
 
     /// Some jobs can start, and some aren't needed by any other, but not all can finish.
@@ -118,7 +132,7 @@ public final class Tests implements TestSuite {
             dependencies[2 * job] = ints(job, job + 1);
             dependencies[2 * job + 1] = ints(job, r.between(job + 1, Math.min(jobs - 1, job + 50)));
         }
-        return input(jobs, dependencies);
+        return input(jobs, distinct(dependencies));
     }
 
     /// A third of n are jobs, two on each rung; each waits for both jobs of the next rung. The
@@ -133,6 +147,14 @@ public final class Tests implements TestSuite {
         return input(2 * rungs, r.renamed(dependencies, 2 * rungs));
     }
 
+    private static Input dense(Rand r) {
+        int jobs = r.between(8, 16);
+        int[][] pairs = r.acyclicEdges(jobs, jobs * (jobs - 1) / 4);
+        pairs[0] = r.chance(0.8) ? ints(pairs[0][1], pairs[0][0]) : pairs[0];
+        r.shuffle(pairs);
+        return input(jobs, pairs);
+    }
+
     static void valid(int jobs, int[][] dependencies) {
         require(jobs >= 1 && jobs <= JOBS_MAX, "jobs lies between 1 and 100,000, not " + jobs);
         require(
@@ -144,5 +166,18 @@ public final class Tests implements TestSuite {
                     "each dependency is a pair [job, required], not " + Arrays.toString(pair));
             requireAll(pair, 0, jobs - 1, "dependencies");
         }
+    }
+
+    static void known(int jobs, int[][] dependencies) {
+        require(
+                distinct(dependencies).length == dependencies.length,
+                "What if the same dependency is listed twice?");
+    }
+
+    private static int[][] distinct(int[][] pairs) {
+        Set<List<Integer>> seen = new HashSet<>();
+        return Arrays.stream(pairs)
+                .filter(pair -> seen.add(List.of(pair[0], pair[1])))
+                .toArray(int[][]::new);
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: Can the same dependency be listed more than once?
-    answer: There may be duplicates. They don't change anything.
+    answer: All pairs are distinct.
     phrasings:
       - Are there duplicates?
       - Are the pairs unique?

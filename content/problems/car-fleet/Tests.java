@@ -41,10 +41,17 @@ public final class Tests implements TestSuite {
                 ints(999_999, SPEED_MAX));
         suite.edge("the shortest road", 1, ints(0), ints(SPEED_MAX));
         suite.edge("fifty cars arrive after exactly twenty minutes", together(1, 50));
+        suite.edge("both cars need a 49th of an hour", 2, ints(1, 0), ints(49, 98));
+        suite.edge("the longest possible times", TARGET_MAX, ints(1, 0), ints(1, 1));
+        suite.edge("the shortest possible times", 2, ints(1, 0), ints(SPEED_MAX, SPEED_MAX));
+        suite.edge("distance times speed is 2^32", 65_536, ints(65_535, 0), ints(65_536, 1));
         suite.random("few cars", 60, r -> cars(r, r.between(1, 6), r.between(6, 20), 6));
         suite.random("more cars", 30, r -> cars(r, r.between(10, 40), 200, 40));
+        suite.random("cars meet exactly at the target", 60, Tests::tied);
+        suite.random("almost equal times", 30, Tests::almostTied);
         suite.scale("any cars", sizesUpTo(100_000), (r, n) -> cars(r, n, TARGET_MAX, SPEED_MAX));
         suite.scale("nobody catches up", sizesUpTo(100_000), Tests::equalSpeeds);
+        suite.extreme("one slow car holds up all others", behindOne(70_000));
     }
 
     private static Input cars(Rand r, int n, int target, int speedMax) {
@@ -62,6 +69,32 @@ public final class Tests implements TestSuite {
         int[] position = new int[cars];
         Arrays.setAll(position, i -> TARGET_MAX - nearest - i);
         int[] speed = Arrays.stream(position).map(start -> 3 * (TARGET_MAX - start)).toArray();
+        return input(TARGET_MAX, position, speed);
+    }
+
+    /// All distances and speeds are multiples of one pair.
+    private static Input tied(Rand r) {
+        int distance = r.between(1, r.pick(9, 99, 9_999));
+        int kmh = r.between(1, r.pick(99, 9_999));
+        int[] factors = r.distinctInts(r.between(2, 12), 1, 100);
+        int target = 100 * distance;
+        return input(
+                target,
+                Arrays.stream(factors).map(factor -> target - factor * distance).toArray(),
+                Arrays.stream(factors).map(factor -> factor * kmh).toArray());
+    }
+
+    /// Each car needs about an hour for almost the whole road.
+    private static Input almostTied(Rand r) {
+        int[] position = r.distinctInts(r.between(2, 8), 2, 20);
+        int[] speed = Arrays.stream(position).map(p -> TARGET_MAX - p + r.pick(-1, 1)).toArray();
+        return input(TARGET_MAX, position, speed);
+    }
+
+    private static Input behindOne(int cars) {
+        int[] position = new int[cars];
+        Arrays.setAll(position, i -> i);
+        int[] speed = Arrays.stream(position).map(p -> p == cars - 1 ? 1 : 9 - p % 8).toArray();
         return input(TARGET_MAX, position, speed);
     }
 

@@ -1,6 +1,8 @@
 import static onsite.tests.Values.*;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -106,17 +108,36 @@ public final class Tests implements TestSuite {
         int[][] dearest = new int[CITIES_MAX - 1][];
         Arrays.setAll(dearest, i -> ints(i, i + 1, PRICE_MAX));
         suite.edge("the highest total", CITIES_MAX, dearest, 0, CITIES_MAX - 1, CITIES_MAX - 2);
+        int[][] longest = new int[99][];
+        Arrays.setAll(longest, i -> ints(i, i + 1, 10_000));
+        suite.edge("100 cities in a row, at 10,000 a flight", 100, longest, 0, 99, 98);
+        suite.edge("100 cities in a row, with one stop too few", 100, longest, 0, 99, 97);
         suite.random("few flights", 50, r -> network(r, r.between(2, 6), 8, 10));
         suite.random("more flights", 30, r -> network(r, r.between(4, 7), 18, 30));
         suite.random("long flights are expensive", 30, r -> row(r, r.between(4, 8)));
+        suite.random("long trips with shortcuts", 40, r -> shortcuts(r, r.between(12, 30)));
         suite.scale("ten stops", sizesUpTo(FLIGHTS_MAX), Tests::large);
+        suite.extreme("ten stops among 100 cities", large(Rand.seeded(100), 2_000));
+        suite.extreme("countless routes, and none reaches the target", 41, onward(40), 0, 40, 39);
+    }
+
+    /// A flight from each city to every later one.
+    private static int[][] onward(int cities) {
+        var flights = new ArrayList<int[]>();
+        for (int from = 0; from < cities; from++) {
+            for (int to = from + 1; to < cities; to++) {
+                flights.add(ints(from, to, 1));
+            }
+        }
+        return flights.toArray(int[][]::new);
     }
 
     private static Input network(Rand r, int cities, int flightsMax, int priceMax) {
         int[][] flights = new int[r.between(1, flightsMax)][];
         Arrays.setAll(flights, unused -> flight(r, cities, priceMax));
         int[] ends = r.distinctInts(2, 0, cities - 1);
-        return input(cities, flights, ends[0], ends[1], r.between(0, Math.min(4, cities - 1)));
+        int stops = r.between(0, Math.min(4, cities - 1));
+        return input(cities, distinct(flights), ends[0], ends[1], stops);
     }
 
     /// Cities in a row. More stops save money, so the limit matters.
@@ -127,7 +148,7 @@ public final class Tests implements TestSuite {
             int distance = ends[1] - ends[0];
             flights[i] = ints(ends[0], ends[1], distance * distance + r.between(1, 3));
         }
-        return input(cities, flights, 0, cities - 1, r.between(1, cities - 2));
+        return input(cities, distinct(flights), 0, cities - 1, r.between(1, cities - 2));
     }
 
     private static int[] flight(Rand r, int cities, int priceMax) {
@@ -135,7 +156,8 @@ public final class Tests implements TestSuite {
         return ints(ends[0], ends[1], r.between(1, priceMax));
     }
 
-    /// Twenty flights per city. Neighboring cities have cheap flights, so more stops save money.
+    /// Up to twenty flights per city. Neighboring cities have cheap flights, so more stops save
+    /// money.
     private static Input large(Rand r, int n) {
         int cities = n / 20;
         int[][] flights = new int[n][];
@@ -146,7 +168,30 @@ public final class Tests implements TestSuite {
             flights[i] = ints(from, (from + distance) % cities, price);
         }
         r.shuffle(flights);
-        return input(cities, flights, 0, cities / 2, 10);
+        return input(cities, distinct(flights), 0, cities / 2, 10);
+    }
+
+    /// The first of the flights from one city to another.
+    private static int[][] distinct(int[][] flights) {
+        var routes = new HashSet<String>();
+        return Arrays.stream(flights)
+                .filter(flight -> routes.add(flight[0] + ">" + flight[1]))
+                .toArray(int[][]::new);
+    }
+
+    /// A cheap chain in random order, with dearer flights that each save one or two stops.
+    private static Input shortcuts(Rand r, int cities) {
+        int[] name = r.permutation(cities);
+        int[][] flights = new int[cities + 9][];
+        for (int i = 0; i < flights.length; i++) {
+            int distance = i < cities - 1 ? 1 : r.between(2, 3);
+            int from = distance == 1 ? i : r.between(0, cities - 1 - distance);
+            int price = distance == 1 ? r.between(1, 9) : r.between(20, 99);
+            flights[i] = ints(name[from], name[from + distance], price);
+        }
+        r.shuffle(flights);
+        int stops = cities - r.between(3, 9);
+        return input(cities, distinct(flights), name[0], name[cities - 1], stops);
     }
 
     static void valid(int cities, int[][] flights, int source, int target, int stops) {
@@ -170,6 +215,16 @@ public final class Tests implements TestSuite {
         requireCity(target, cities);
         require(source != target, "source and target are different");
         require(stops >= 0 && stops < cities, "stops is between 0 and cities - 1, not " + stops);
+    }
+
+    static void known(int cities, int[][] flights, int source, int target, int stops) {
+        require(cities <= 100, "What if there are 1,000 cities?");
+        require(
+                distinct(flights).length == flights.length,
+                "What if there are several flights between the same two cities?");
+        require(
+                Arrays.stream(flights).allMatch(flight -> flight[2] <= 10_000),
+                "What if a flight can cost 100,000?");
     }
 
     private static void requireCity(int city, int cities) {

@@ -1,6 +1,6 @@
 clarifications:
   - question: Can there be several flights between the same two cities?
-    answer: There may be several, at different prices.
+    answer: Start with at most one in each direction. As a follow-up, there may be several, at different prices.
     phrasings:
       - Are there duplicate flights?
       - Is there at most one flight per pair?

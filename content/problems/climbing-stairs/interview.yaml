@@ -1,6 +1,6 @@
 clarifications:
   - question: How many steps can there be?
-    answer: There are between 1 and 1,000,000 steps.
+    answer: There are between 1 and 45 steps.
     phrasings:
       - Can the number of steps be zero?
       - How tall is the staircase?
@@ -10,7 +10,7 @@ clarifications:
       - Do I have to land exactly on the last step?
       - May I overshoot?
   - question: Why do you want the result modulo 1,000,000,007?
-    answer: The number of ways overflows a signed 64-bit integer from 92 steps on. The remainder keeps it small.
+    answer: Up to 45 steps, the result fits into 32 bits. Only the follow-up with a million steps needs the remainder.
     phrasings:
       - How large can the result get?
       - Does the count fit into a long?
@@ -28,7 +28,7 @@ hints:
   - Count the ways for 1, 2, 3, and 4 steps by hand. Can you get each number from the ones before it?
   - Think about the last move. On which steps could you have been standing before it?
   - Every way to step n comes from step n - 1 or step n - 2, so add their counts. Plain recursion computes the same counts over and over. What can you store instead?
-  - Use bottom-up dynamic programming. You only need the last two values, and you take the remainder after each addition.
+  - Use bottom-up dynamic programming. You only need the last two values.
 followUps:
   - question: What if you can take up to k steps at a time?
     answer: Add up the last k values instead of the last two. Keep their sum in a sliding window, adding the newest value and subtracting the one that drops out. That takes O(n) time and O(k) space.

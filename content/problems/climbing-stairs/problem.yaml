@@ -5,5 +5,5 @@ topics: [math, dynamic-programming]
 aliases: [LeetCode 70, staircase, fibonacci, dp]
 signature: "countWays(stages: int) -> int"
 knownAs: climbStairs
-checker: exact
+checker: any-valid
 complexity: {time: n, space: "1", n: stages}

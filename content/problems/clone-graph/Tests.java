@@ -31,9 +31,15 @@ public final class Tests implements TestSuite {
                                 ints(4, 2))));
         suite.edge("many ways lead to each node", joined(61, pairs(30)));
         suite.edge("a grid", joined(9, grid(3, 3)));
+        suite.edge("a path of 100 nodes", joined(100, chain(100)));
+        suite.edge("a ring of 100 nodes", joined(100, ring(100)));
+        suite.edge("a star of 100 nodes", joined(100, star(100)));
         suite.random("small graphs", 30, r -> connected(r, r.between(2, 7)));
         suite.random("larger graphs", 15, r -> connected(r, r.between(15, 40)));
+        suite.random("long, thin graphs", 10, r -> joined(100, r.renamed(caterpillar(100), 100)));
+        suite.scale("100 nodes", doubling(300, 5), (r, n) -> joined(100, r.connectedEdges(100, n)));
         suite.scale("many neighbors", sizesUpTo(EDGES_MAX), Tests::dense);
+        suite.extreme("100 nodes with all possible edges", joined(100, complete(100)));
     }
 
     /// Node 0, then pairs of nodes. Each node is joined to both nodes of the next pair.
@@ -122,5 +128,9 @@ public final class Tests implements TestSuite {
         int[] sorted = values.clone();
         Arrays.sort(sorted);
         return sorted;
+    }
+
+    static void known(GraphValue node) {
+        require(node.neighbors().length <= 100, "What if the graph has 5,000 nodes?");
     }
 }

@@ -15,7 +15,7 @@ clarifications:
       - Can two nodes have the same value?
       - Can I use the value as a key?
   - question: Can I use recursion?
-    answer: You can, but the graph has up to 5,000 nodes, and the recursion can get that deep.
+    answer: Recursion is fine, because the graph has at most 100 nodes.
     phrasings:
       - Could the call stack overflow?
       - How deep can the recursion get?

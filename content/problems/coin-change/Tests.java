@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 /// Scale tests keep ten coins and vary the amount: n is coins times amount.
@@ -33,13 +34,24 @@ public final class Tests implements TestSuite {
                 "only the most valuable coins", ints(Integer.MAX_VALUE, Integer.MAX_VALUE - 1), 5);
         suite.edge("as many coins as the amount", ints(1), 5_000);
         suite.edge("a large amount without the largest coin", ints(997, 1_000), 150 * 997);
+        suite.edge("10,000 coins of 1", ints(1), 10_000);
+        suite.edge("one coin of the largest amount", ints(9_999, 10_000, 10_001), 10_000);
+        suite.edge("98 of the largest coin fit, but none is used", ints(100, 101), 9_900);
+        suite.edge("the largest unpayable amount of two large coins", ints(100, 101), 9_899);
+        suite.edge("only the smallest of ten coins is used", tenFrom(1_000), 9_000);
         suite.random("small coins", 60, r -> till(r, r.between(1, 4), 1, 9, 25));
         suite.random("no coin of 1", 20, r -> till(r, r.between(2, 4), 3, 14, 40));
         suite.random("more coins", 20, r -> till(r, r.between(5, 10), 2, 30, 50));
         suite.random("larger amounts", 40, r -> till(r, 5, 1, 100, 300));
+        suite.random(
+                "large coins and large amounts",
+                30,
+                r -> till(r, r.between(4, 6), 200, 1_500, 10_000));
         suite.scale(
                 "no number of coins fits", doubling(COINS_MAX * AMOUNT_MAX / 16, 5), Tests::gap);
         suite.scale("ten coins", doubling(COINS_MAX * AMOUNT_MAX / 16, 5), Tests::large);
+        suite.extreme(
+                "one odd coin is too large to help", ints(20, 22, 24, 26, 28, 30, 9_997), 9_999);
     }
 
     private static Input till(Rand r, int kinds, int low, int high, int amountMax) {
@@ -56,6 +68,10 @@ public final class Tests implements TestSuite {
         return input(r.distinctInts(COINS_MAX, 50, 500), n / COINS_MAX);
     }
 
+    private static int[] tenFrom(int smallest) {
+        return IntStream.range(smallest, smallest + COINS_MAX).toArray();
+    }
+
     static void valid(int[] coins, int amount) {
         require(
                 coins.length >= 1 && coins.length <= COINS_MAX,
@@ -67,5 +83,9 @@ public final class Tests implements TestSuite {
         require(
                 amount >= 0 && amount <= AMOUNT_MAX,
                 "amount lies between 0 and 150,000, not " + amount);
+    }
+
+    static void known(int[] coins, int amount) {
+        require(amount <= 10_000, "What if the amount is 150,000?");
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: How large can the amount get?
-    answer: The amount is between 0 and 150,000, and there are 1 to 10 different coins.
+    answer: The amount is between 0 and 10,000, and there are 1 to 10 different coins. As a follow-up, the amount goes up to 150,000.
     phrasings:
       - Can the amount be zero?
       - How many coins are there?

@@ -3,7 +3,7 @@ import static onsite.tests.Values.*;
 import java.util.Arrays;
 import onsite.tests.*;
 
-/// Scale tests keep ten sizes and vary the amount: n is sizes times amount.
+/// Scale tests keep their sizes and vary the amount: n is sizes times amount.
 public final class Tests implements TestSuite {
     private static final int SIZES_MAX = 10;
     private static final int AMOUNT_MAX = 150_000;
@@ -34,7 +34,20 @@ public final class Tests implements TestSuite {
         suite.edge("the largest bundle comes after a small one", ints(1, Integer.MAX_VALUE), 5);
         suite.random("small sizes", 60, r -> shop(r, r.between(1, 4), 1, 8, 20));
         suite.random("no bundle of 1", 20, r -> shop(r, r.between(2, 5), 2, 12, 40));
-        suite.scale("ten sizes", doubling(SIZES_MAX * AMOUNT_MAX / 16, 5), Tests::large);
+        suite.random("many sizes", 30, r -> shop(r, r.between(6, SIZES_MAX), 2, 40, 150));
+        suite.random("a few large sizes", 30, r -> shop(r, r.between(2, 4), 20, 120, 1_500));
+        suite.edge("the count is just below a billion", ints(1, 2, 3, 4, 5, 6, 7, 8, 9, 10), 195);
+        suite.scale(
+                "three sizes",
+                doubling(3 * AMOUNT_MAX / 16, 5),
+                (r, n) -> input(ints(5, 1, 3), n / 3));
+        suite.scale("ten sizes", doubling(12_000, 5), Tests::large);
+        suite.extreme("the largest amount is the only size", ints(AMOUNT_MAX), AMOUNT_MAX);
+        suite.extreme("the largest amount that two sizes can't make", ints(383, 389), 148_215);
+        suite.extreme(
+                "one way, but countless ways for smaller amounts",
+                ints(2, 4, 6, 8, 10, 12, 14, 16, 18, 3_001),
+                3_003);
     }
 
     private static Input shop(Rand r, int kinds, int low, int high, int amountMax) {
@@ -57,5 +70,19 @@ public final class Tests implements TestSuite {
         require(
                 amount >= 0 && amount <= AMOUNT_MAX,
                 "amount lies between 0 and 150,000, not " + amount);
+    }
+
+    static void known(int[] coins, int amount) {
+        double[] ways = new double[amount + 1];
+        ways[0] = 1;
+        for (int coin : coins) {
+            require(coin <= AMOUNT_MAX, "What if a coin is worth as much as 2,147,483,647?");
+            for (int sum = coin; sum <= amount; sum++) {
+                ways[sum] += ways[sum - coin];
+            }
+        }
+        require(
+                ways[amount] <= 1e9,
+                "What if the count is so large that you need it modulo 1,000,000,007?");
     }
 }

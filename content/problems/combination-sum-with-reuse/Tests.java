@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -29,9 +30,26 @@ public final class Tests implements TestSuite {
         suite.edge("the largest candidate is the target", ints(1_000, 500, 250), 1_000);
         suite.edge("the only combination uses all candidates", ints(11, 13, 17), 41);
         suite.edge("the largest one first is a dead end", ints(7, 5), 15);
+        suite.edge("a candidate and a target of 40", ints(40, 2, 20), 40);
+        suite.edge("forty ones", ints(1), 40);
+        suite.edge("long combinations of small candidates", ints(3, 1, 2), 40);
+        suite.edge("candidates that share digits", ints(1, 11, 2, 12, 22, 21), 36);
+        suite.edge(
+                "thirty candidates up to 40",
+                IntStream.range(0, 30).map(i -> 40 - i).toArray(),
+                40);
+        suite.edge(
+                "eight different candidates add up to the target",
+                ints(8, 1, 7, 2, 6, 3, 5, 4),
+                36);
         suite.random("few candidates", 50, r -> menu(r, r.between(1, 4), 9, 20));
         suite.random("more candidates", 20, r -> menu(r, r.between(4, 8), 15, 25));
+        suite.random("up to 40", 20, r -> menu(r, r.between(2, 6), 40, 40, 4));
         suite.random("large numbers", 10, r -> menu(r, r.between(2, 6), 400, 1_000, 100));
+        suite.random(
+                "many candidates, a large target",
+                20,
+                r -> input(r.distinctInts(r.between(9, 25), 4, 40), r.between(32, 40)));
         suite.scale(
                 "all candidates up to 30",
                 new int[] {15, 19, 23, 27, 31, 35},
@@ -91,5 +109,11 @@ public final class Tests implements TestSuite {
 
     private static List<Integer> sorted(List<Integer> combination) {
         return combination.stream().sorted().toList();
+    }
+
+    static void known(int[] candidates, int target) {
+        require(
+                target <= 40 && Arrays.stream(candidates).allMatch(value -> value <= 40),
+                "What if the candidates and the target go up to 1,000?");
     }
 }

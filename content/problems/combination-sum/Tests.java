@@ -2,13 +2,16 @@ import static onsite.tests.Values.*;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
-    private static final int AMOUNTS_MAX = 40;
+    private static final int AMOUNTS_MAX = 100;
     private static final int AMOUNT_MAX = 1_000_000_000;
     private static final long COMBINATIONS_MAX = 262_144;
     private static final long ANSWERS_MAX = 10_000;
@@ -29,7 +32,7 @@ public final class Tests implements TestSuite {
         suite.edge("a pair that must be used together", ints(3, 1, 3, 4), 7);
         suite.edge("the largest invoice alone or all others", ints(1, 2, 3, 6), 6);
         suite.edge("in descending order", ints(9, 7, 5, 3, 2, 1), 12);
-        suite.edge("the smallest amount is larger than the target", ints(50, 70, 60), 49);
+        suite.edge("the smallest amount is larger than the target", ints(31, 50, 40), 30);
         suite.edge("taking the largest first misses", ints(9, 6, 6, 4), 12);
         suite.edge(
                 "the sum of all is above 32 bits",
@@ -43,23 +46,41 @@ public final class Tests implements TestSuite {
                 "the largest target in two parts",
                 ints(AMOUNT_MAX - 1, 1, 2, AMOUNT_MAX - 2),
                 AMOUNT_MAX);
+        suite.extreme("100 invoices of 1", IntStream.generate(() -> 1).limit(100).toArray(), 30);
+        suite.edge("combinations with equal sums of squares", ints(1, 5, 6, 2, 3, 7), 12);
+        suite.edge("combinations with equal products", ints(1, 6, 6, 2, 2, 9), 13);
+        suite.edge("the same amounts in different numbers", ints(1, 1, 1, 1, 2, 2, 2), 7);
         suite.random("few different amounts", 45, r -> invoices(r, r.between(1, 9), 5));
         suite.random("more different amounts", 20, r -> invoices(r, r.between(6, 11), 25));
         suite.random("large amounts", 10, r -> subsetIsPaid(r, r.between(3, 9)));
+        suite.scale(
+                "small amounts", ints(40, 55, 70, 85, 100), (r, n) -> input(r.ints(n, 1, 3), 30));
         suite.scale(
                 "all amounts are different",
                 IntStream.rangeClosed(12, 18).toArray(),
                 (r, n) -> halfIsPaid(r.distinctInts(n, 500_000, 1_000_000)));
         suite.scale(
                 "three different amounts",
-                IntStream.rangeClosed(34, AMOUNTS_MAX).toArray(),
+                IntStream.rangeClosed(34, 40).toArray(),
                 Tests::threeKinds);
+        suite.extreme("every amount from 1 to 18", IntStream.rangeClosed(1, 18).toArray(), 30);
+        suite.extreme(
+                "five amounts, each often enough to pay the target",
+                IntStream.rangeClosed(1, 5)
+                        .flatMap(amount -> IntStream.range(0, 30 / amount).map(i -> amount))
+                        .limit(67)
+                        .toArray(),
+                30);
+        suite.extreme(
+                "100 even amounts and an odd target",
+                IntStream.range(0, 100).map(i -> 2 + i % 2 * 2).toArray(),
+                29);
     }
 
     private static Input invoices(Rand r, int n, int amountMax) {
         int[] amounts = r.ints(n, 1, amountMax);
         int sum = Arrays.stream(amounts).sum();
-        return input(amounts, r.between(1, Math.max(1, sum * 2 / 3)));
+        return input(amounts, r.between(1, Math.clamp(sum * 2 / 3, 1, 30)));
     }
 
     private static Input subsetIsPaid(Rand r, int n) {
@@ -93,7 +114,7 @@ public final class Tests implements TestSuite {
     static void valid(int[] amounts, int target) {
         require(
                 amounts.length >= 1 && amounts.length <= AMOUNTS_MAX,
-                "amounts has 1 to 40 numbers, not " + amounts.length);
+                "amounts has 1 to 100 numbers, not " + amounts.length);
         requireAll(amounts, 1, AMOUNT_MAX, "amounts");
         require(
                 target >= 1 && target <= AMOUNT_MAX,
@@ -130,5 +151,36 @@ public final class Tests implements TestSuite {
             counts = next;
         }
         return counts.getOrDefault((long) target, 0L);
+    }
+
+    static void known(int[] amounts, int target) {
+        require(
+                target <= 30 && Arrays.stream(amounts).allMatch(value -> value <= 50),
+                "What if the amounts and the target go up to a billion?");
+    }
+
+    static void check(
+            int[] amounts, int target, List<List<Integer>> expected, List<List<Integer>> actual) {
+        Set<List<Integer>> missing = new HashSet<>();
+        for (List<Integer> combination : expected) {
+            missing.add(sorted(combination));
+        }
+        Set<List<Integer>> seen = new HashSet<>();
+        for (List<Integer> combination : actual) {
+            List<Integer> sorted = sorted(combination);
+            require(seen.add(sorted), "the answer contains the combination " + sorted + " twice");
+            require(
+                    missing.remove(sorted),
+                    combination + " isn't a combination of amounts that adds up to " + target);
+        }
+        for (List<Integer> combination : expected) {
+            require(
+                    !missing.contains(sorted(combination)),
+                    "the combination " + combination + " is missing");
+        }
+    }
+
+    private static List<Integer> sorted(List<Integer> combination) {
+        return combination.stream().sorted().toList();
     }
 }

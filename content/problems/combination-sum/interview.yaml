@@ -1,6 +1,6 @@
 clarifications:
   - question: How many invoices are there?
-    answer: There are 1 to 40 invoices. They have at most 262,144 distinct combinations, so you can afford to look at all of them.
+    answer: There are 1 to 100 invoices. They have at most 262,144 distinct combinations, so you can afford to look at all of them.
     phrasings:
       - Can it be empty?
       - How big can it get?
@@ -11,7 +11,7 @@ clarifications:
       - Is it sorted?
       - Do I have to sort first?
   - question: Can an amount be zero or negative, like a credit note?
-    answer: All amounts are positive, up to 1,000,000,000.
+    answer: All amounts are positive, up to 50.
     phrasings:
       - Are all the numbers positive?
       - How large are the amounts?
@@ -26,7 +26,7 @@ clarifications:
       - Should I return indices or values?
       - Are there duplicates?
 hints:
-  - Take the amounts 10, 10, 20, 30 and the target 40. If you try every subset, which combination do you find twice?
+  - Take the amounts 5, 5, 10, 15 and the target 20. If you try every subset, which combination do you find twice?
   - Suppose you always pick amounts in ascending order. After picking one, which amounts are still allowed?
   - Pass along how much of the target is left, so you know when to stop. And if two equal amounts are candidates for the same position in the combination, do you need to try both?
   - Use backtracking on the sorted array. At each level, skip an amount that equals the one you just tried, and stop at the first amount larger than the remaining target.

@@ -5,5 +5,5 @@ topics: [recursion, backtracking, sorting]
 aliases: [Combination Sum II, LeetCode 40, subset sum, dfs, duplicates]
 signature: "combinationSum(amounts: int[], target: int) -> list<list<int>>"
 knownAs: combinationSum2
-checker: unordered
+checker: any-valid
 complexity: {time: 2^n, space: n, n: invoices}

@@ -28,6 +28,8 @@ public final class Tests implements TestSuite {
         suite.edge("ids repeat", ints(6, 0, 6, 6, 0));
         suite.edge("tombstones", ints(-1, 0, -5, 2, 0, -1));
         suite.edge("the largest and smallest ids", ints(0, ID_MAX, -ID_MAX, 0, ID_MAX));
+        suite.edge("ids whose low bits are zero", ints(256, 0, 65_536, -65_536, 0, 1 << 29, 1));
+        suite.extreme("70,000 free slots and 70,000 taken ones", takingTurns(140_000));
         suite.random("small pages", 60, r -> page(r, r.between(0, 8), 4));
         suite.random("larger pages", 20, r -> page(r, r.between(20, 60), 100));
         suite.scale("every other slot is free", sizesUpTo(100_000), Tests::turns);
@@ -53,8 +55,18 @@ public final class Tests implements TestSuite {
         return input(slots);
     }
 
+    private static int[] takingTurns(int n) {
+        int[] slots = new int[n];
+        Arrays.setAll(slots, i -> i % 2 == 0 ? 0 : 1 + i % 9);
+        return slots;
+    }
+
     static void valid(int[] slots) {
         require(slots.length <= COUNT_MAX, "slots has 0 to 200,000 numbers, not " + slots.length);
         requireAll(slots, -ID_MAX, ID_MAX, "slots");
+    }
+
+    static void known(int[] slots) {
+        require(slots.length > 0, "What if the array is empty?");
     }
 }

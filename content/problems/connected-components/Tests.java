@@ -1,6 +1,8 @@
 import static onsite.tests.Values.*;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -62,11 +64,27 @@ public final class Tests implements TestSuite {
                 "two links that collide in a 32-bit key",
                 ACCOUNTS_MAX,
                 rows(ints(0, 1), ints(21_474, 167_297)));
+        suite.edge(
+                "links that read alike without a separator", 113, rows(ints(1, 112), ints(11, 12)));
         suite.random("few links", 40, r -> shop(r, r.between(1, 8), 4));
         suite.random("many links", 20, r -> shop(r, r.between(3, 8), 12));
         suite.random("larger shops", 20, r -> shop(r, r.between(15, 40), 40));
+        suite.random("groups of equal size are joined in pairs", 30, Tests::pairwise);
         suite.scale("one shared device", sizesUpTo(300_000), Tests::star);
         suite.scale("one long chain", sizesUpTo(300_000), Tests::chain);
+        suite.extreme(
+                "links that collide in a key for fewer accounts",
+                ACCOUNTS_MAX,
+                rows(
+                        ints(1, 2),
+                        ints(0, 65_538),
+                        ints(0, 100_002),
+                        ints(0, 131_074),
+                        ints(199_999, 3)));
+        suite.extreme(
+                "the same link 65,536 times",
+                3,
+                Collections.nCopies(65_536, ints(2, 1)).toArray(int[][]::new));
     }
 
     private static Input shop(Rand r, int accounts, int linksMax) {
@@ -106,6 +124,21 @@ public final class Tests implements TestSuite {
             more[i] = r.ints(2, accounts / 3, accounts / 2);
         }
         return input(accounts, more);
+    }
+
+    /// Joins groups of 1, 2, 4, … accounts, which makes deep trees even with union by size.
+    private static Input pairwise(Rand r) {
+        int[] name = r.permutation(32);
+        var links = new ArrayList<int[]>();
+        for (int size = 1; size < 32; size *= 2) {
+            for (int first = 0; first < 32; first += 2 * size) {
+                int a = name[first + r.between(0, size - 1)];
+                links.add(ints(a, name[first + size + r.between(0, size - 1)]));
+            }
+        }
+        links.remove(r.between(0, links.size() - 1));
+        links.add(r.ints(2, 0, 31));
+        return input(32, links.toArray(int[][]::new));
     }
 
     static void valid(int accounts, int[][] links) {

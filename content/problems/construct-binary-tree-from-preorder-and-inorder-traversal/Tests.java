@@ -37,8 +37,14 @@ public final class Tests implements TestSuite {
                 "the smallest and the largest value are leaves",
                 ints(0, -VALUE_MAX, VALUE_MAX),
                 ints(-VALUE_MAX, 0, VALUE_MAX));
+        suite.edge("-3,000 and 3,000", ints(0, 3_000, -3_000), ints(3_000, 0, -3_000));
+        suite.edge(
+                "values that contain each other's digits",
+                ints(1, 11, -1, 111, -11),
+                ints(-1, 11, 111, 1, -11));
         suite.random("small trees", 60, r -> any(r, r.between(2, 8)));
         suite.random("larger trees", 30, r -> any(r, r.between(15, 50)));
+        suite.random("deep trees with short branches", 30, r -> thin(r, r.between(10, 70)));
         suite.scale(
                 "a chain to the left",
                 sizesUpTo(NODES_MAX),
@@ -51,6 +57,7 @@ public final class Tests implements TestSuite {
                 "a balanced tree",
                 sizesUpTo(NODES_MAX),
                 (r, n) -> build(r, n, (first, last) -> (first + last) / 2));
+        suite.extreme("a zigzag of 3,000 nodes", zigzag());
     }
 
     private static Input any(Rand r, int n) {
@@ -62,7 +69,7 @@ public final class Tests implements TestSuite {
     /// @param root chooses the position of a subtree's root in inorder, given the first and the
     ///   last one of the subtree
     private static Input build(Rand r, int n, IntBinaryOperator root) {
-        int[] inorder = r.distinctInts(n, -VALUE_MAX, VALUE_MAX);
+        int[] inorder = r.distinctInts(n, -3_000, 3_000);
         int[] preorder = new int[n];
         int next = 0;
         Deque<int[]> ranges = new ArrayDeque<>();
@@ -78,6 +85,21 @@ public final class Tests implements TestSuite {
             }
         }
         return input(preorder, inorder);
+    }
+
+    private static Input zigzag() {
+        IntBinaryOperator root = (first, last) -> (last - first) % 2 == 0 ? first : last;
+        return build(Rand.seeded(1), NODES_MAX, root);
+    }
+
+    /// One subtree of each node has at most two nodes.
+    private static Input thin(Rand r, int n) {
+        IntBinaryOperator root =
+                (first, last) -> {
+                    int few = r.between(0, Math.min(2, last - first));
+                    return r.pick(first + few, last - few);
+                };
+        return build(r, n, root);
     }
 
     static void valid(int[] preorder, int[] inorder) {
@@ -106,5 +128,11 @@ public final class Tests implements TestSuite {
             }
             open.push(position);
         }
+    }
+
+    static void known(int[] preorder, int[] inorder) {
+        require(
+                Arrays.stream(preorder).allMatch(value -> Math.abs((long) value) <= 3_000),
+                "What if the values go up to a billion?");
     }
 }

@@ -34,9 +34,12 @@ public final class Tests implements TestSuite {
         suite.random("few walls", 60, r -> input(r.ints(r.between(2, 9), 0, 9)));
         suite.random("more walls", 20, r -> input(r.ints(r.between(20, 60), 0, 100)));
         suite.random("high walls", 10, r -> input(r.ints(r.between(2, 20), 0, HEIGHT_MAX)));
+        suite.random("a bumpy hill", 40, Tests::hill);
         suite.scale("any heights", sizesUpTo(100_000), (r, n) -> input(r.ints(n, 0, HEIGHT_MAX)));
         suite.scale("heights fall", sizesUpTo(100_000), (r, n) -> input(falling(n)));
         suite.scale("equal heights", sizesUpTo(100_000), (r, n) -> input(equal(n)));
+        suite.extreme("heights rise to 9,999 and fall again", Shapes.organPipe(20_000));
+        suite.extreme("two high walls as far apart as possible", farApart());
     }
 
     private static int[] falling(int n) {
@@ -48,6 +51,24 @@ public final class Tests implements TestSuite {
     private static int[] equal(int n) {
         int[] heights = new int[n];
         Arrays.fill(heights, HEIGHT_MAX);
+        return heights;
+    }
+
+    /// The best walls are neither the highest nor the outermost.
+    private static Input hill(Rand r) {
+        int n = r.between(30, 150);
+        int top = r.between(n / 4, 3 * n / 4);
+        int[] heights = new int[n];
+        Arrays.setAll(
+                heights,
+                i -> r.between(0, 300) + 9_000 * (i < top ? i : n - i) / (i < top ? top : n - top));
+        return input(heights);
+    }
+
+    private static int[] farApart() {
+        int[] heights = new int[COUNT_MAX];
+        heights[0] = HEIGHT_MAX - 1;
+        heights[COUNT_MAX - 1] = HEIGHT_MAX;
         return heights;
     }
 

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -24,14 +25,21 @@ public final class Tests implements TestSuite {
         suite.edge("ascending order", invoices(1, 2, 3, 4, 5));
         suite.edge("descending order", invoices(5, 4, 3, 2, 1));
         suite.edge("two pairs", invoices(3, 4, 4, 3));
+        suite.edge("the same sums as the numbers from 0 to 8", invoices(0, 2, 3, 7, 4, 2, 3, 7, 8));
+        suite.edge("the same number 256 times", invoices(new int[256]));
         suite.random("few numbers", 40, r -> any(r, r.between(2, 8), 20));
         suite.random("any numbers", 20, r -> any(r, r.between(20, 60), NUMBER_MAX));
         suite.random("one duplicate", 20, r -> oneDuplicate(r, r.between(2, 40)));
+        suite.random("consecutive numbers, two moved toward each other", 30, Tests::sameSum);
         suite.scale(
                 "all numbers are distinct",
                 sizesUpTo(100_000),
                 (r, n) -> invoices(r.distinctInts(n, 0, NUMBER_MAX)));
         suite.scale("the last number is a duplicate", sizesUpTo(100_000), Tests::duplicateAtEnd);
+        suite.extreme("the same number 131,072 times", invoices(new int[1 << 17]));
+        suite.extreme(
+                "all numbers, then the first one again",
+                IntStream.rangeClosed(0, 100_000).map(i -> i % 100_000).toArray());
     }
 
     /// The only argument is an array.
@@ -53,6 +61,16 @@ public final class Tests implements TestSuite {
     private static Input duplicateAtEnd(Rand r, int n) {
         int[] invoices = r.distinctInts(n, 0, NUMBER_MAX);
         invoices[n - 1] = invoices[n - 2];
+        return invoices(invoices);
+    }
+
+    private static Input sameSum(Rand r) {
+        int n = r.between(8, 40);
+        int low = r.pick(0, 1, NUMBER_MAX - n + 1);
+        int[] invoices = IntStream.range(low, low + n).toArray();
+        invoices[r.between(1, n / 2 - 1)]++;
+        invoices[r.between(n / 2, n - 2)]--;
+        r.shuffle(invoices);
         return invoices(invoices);
     }
 

@@ -23,6 +23,7 @@ public final class Tests implements TestSuite {
         suite.edge("one 1, then 30 zeros", list(padded(0, first(31))));
         suite.edge("just beyond exact floats", list(padded(3, firstAndLast(25))));
         suite.edge("64 leading zeros", list(padded(64, 1, 0, 1)));
+        suite.edge("the largest number in the longest list", list(padded(969, ones(31))));
         suite.random("short numbers", 30, r -> number(r, r.between(1, 8), 0));
         suite.random("long numbers", 30, r -> number(r, r.between(20, DIGITS_MAX), 0));
         suite.random("leading zeros", 20, r -> number(r, r.between(1, 31), r.between(1, 40)));

@@ -21,12 +21,20 @@ public final class Tests implements TestSuite {
         suite.edge("one number less than a full tree", IntStream.range(0, 14).toArray());
         suite.edge("negative numbers", ints(-8, -6, -4, -2));
         suite.edge("the smallest and the largest number", ints(-NUMBER_MAX, 0, NUMBER_MAX));
+        suite.edge(
+                "consecutive numbers up to the largest",
+                IntStream.rangeClosed(NUMBER_MAX - 20, NUMBER_MAX).toArray());
+        suite.edge("numbers that double", IntStream.range(0, 30).map(i -> 1 << i).toArray());
         suite.random(
                 "a few numbers", 30, r -> input(r.sortedDistinctInts(r.between(1, 12), -20, 20)));
         suite.random(
                 "more numbers",
                 20,
                 r -> input(r.sortedDistinctInts(r.between(20, 70), -NUMBER_MAX, NUMBER_MAX)));
+        suite.random(
+                "almost a full tree",
+                20,
+                r -> input(IntStream.range(r.between(-2, 2), 1 << r.between(5, 8)).toArray()));
         suite.scale(
                 "many numbers",
                 sizesUpTo(100_000),

@@ -55,12 +55,21 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "a turn whose products exceed 32 bits",
                 rows(ints(0, 0), ints(65_536, 1), ints(1, 65_536), ints(40_000, 40_000)));
+        suite.edge("corners that read alike without a separator", points("1,12 11,2 0,0"));
+        suite.edge("corners with the same Java hash code", points("0,31 1,0 40,40"));
+        suite.edge(
+                "corners that collide in a packed key",
+                points("0,1000000000 1,0 0,65536 2,-1000000000"));
+        suite.edge("a very thin triangle", points("0,0 433494437,267914296 701408733,433494437"));
         suite.random("few places", 60, r -> cloud(r, r.between(1, 12), 2));
         suite.random("many places", 20, r -> cloud(r, r.between(10, 25), 9));
         suite.random("on one line", 10, Tests::line);
         suite.random("near the far corners", 20, Tests::corners);
+        suite.random("almost on one long line", 30, Tests::almostLine);
+        suite.random("near a circle", 20, Tests::circle);
         suite.scale("many corners", sizesUpTo(40_000), Tests::bowl);
         suite.scale("few corners", sizesUpTo(40_000), (r, n) -> cloud(r, n, FAR));
+        suite.extreme("few places many times, then a new corner", repeats(70_000));
     }
 
     /// Points written `x,y`, with a space between them, as the only argument.
@@ -110,6 +119,34 @@ public final class Tests implements TestSuite {
             points[i] = ints(x, i < 2 * half ? x * x : r.between(x * x, (half - 1) * (half - 1)));
         }
         r.shuffle(points);
+        return input((Object) points);
+    }
+
+    private static Input almostLine(Rand r) {
+        int dx = r.between(FAR / 20, FAR / 10);
+        int dy = r.pick(-1, 1) * (dx + r.between(-1, 1));
+        int[][] points = new int[r.between(4, 12)][];
+        for (int i = 0; i < points.length; i++) {
+            int step = r.between(-9, 9);
+            int off = r.between(-1, 1);
+            points[i] = ints(step * dx + off, step * dy + off * Integer.signum(dy));
+        }
+        return input((Object) points);
+    }
+
+    private static Input circle(Rand r) {
+        int[][] points = new int[r.between(15, 25)][];
+        for (int i = 0; i < points.length; i++) {
+            int x = r.between(-30, 30);
+            points[i] = ints(x, r.pick(-1, 1) * (int) Math.sqrt(900 - x * x));
+        }
+        return input((Object) points);
+    }
+
+    private static Input repeats(int n) {
+        var r = Rand.seeded(1);
+        int[][] points = new int[n][];
+        Arrays.setAll(points, i -> i < n - 1 ? r.ints(2, 0, 9) : ints(4, 10));
         return input((Object) points);
     }
 

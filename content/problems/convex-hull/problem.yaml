@@ -2,7 +2,8 @@ name: Convex Hull
 difficulty: hard
 category: sorting-and-searching
 topics: [geometry, sorting, math]
-aliases: [Erect the Fence, LeetCode 587, graham scan, andrew, monotone chain, jarvis march, gift wrapping]
+aliases: [Erect the Fence, graham scan, andrew, monotone chain, jarvis march, gift wrapping]
+similarTo: [LeetCode 587]
 signature: "convexHull(points: int[][]) -> int[][]"
 checker: exact
 complexity: {time: n log n, space: n, n: points}

@@ -25,7 +25,9 @@ public final class Tests implements TestSuite {
                 "the largest and smallest values", list(ints(VALUE_MAX, -VALUE_MAX), ints(1, -1)));
         suite.random("short lists", 30, r -> linked(r, r.between(0, 7), 2));
         suite.random("longer lists", 15, r -> linked(r, r.between(15, 60), VALUE_MAX));
+        suite.random("longer lists of equal values", 20, r -> linked(r, r.between(10, 40), 0));
         suite.scale("long lists", sizesUpTo(NODES_MAX), (r, n) -> linked(r, n, VALUE_MAX));
+        suite.extreme("40,000 equal values that point to their mirror images", mirrored(40_000));
     }
 
     private static Input list(int[] values, int[] randoms) {
@@ -34,6 +36,12 @@ public final class Tests implements TestSuite {
 
     private static Input linked(Rand r, int n, int bound) {
         return list(r.ints(n, -bound, bound), r.ints(n, -1, n - 1));
+    }
+
+    private static Input mirrored(int n) {
+        int[] randoms = new int[n];
+        Arrays.setAll(randoms, i -> n - 1 - i);
+        return list(new int[n], randoms);
     }
 
     static void valid(RandomListValue head) {

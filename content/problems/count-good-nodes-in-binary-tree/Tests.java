@@ -31,8 +31,17 @@ public final class Tests implements TestSuite {
         suite.edge("decreasing values", leftChain(6, depth -> -depth));
         suite.edge("increasing values", rightChain(6, depth -> depth));
         suite.edge("the largest value below itself", tree(VALUE_MAX, VALUE_MAX, 0, 0, VALUE_MAX));
+        suite.edge("only the smallest value", filledTree(15, i -> -VALUE_MAX));
+        suite.edge(
+                "the only larger ancestor is far above",
+                zigzag(300, depth -> depth == 1 ? 290 : depth));
         suite.random("small trees", 60, r -> input(r.binaryTree(r.between(1, 9), -3, 3)));
         suite.random("larger trees", 30, r -> input(r.binaryTree(r.between(15, 50), -50, 50)));
+        suite.random("many equal values", 30, r -> input(r.binaryTree(r.between(20, 80), -1, 1)));
+        suite.random(
+                "values that mostly grow downward",
+                30,
+                r -> input(filledTree(r.between(15, 100), i -> i + r.between(-30, 30))));
         suite.scale(
                 "increasing values in a chain to the left",
                 sizesUpTo(100_000),
@@ -45,6 +54,7 @@ public final class Tests implements TestSuite {
                 "a full tree",
                 sizesUpTo(100_000),
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
+        suite.extreme("70,000 equal values", filledTree(70_000, i -> 0));
     }
 
     static void valid(TreeValue root) {

@@ -38,13 +38,32 @@ public final class Tests implements TestSuite {
         suite.random("few different times", 40, r -> input(r.ints(r.between(0, 9), -2, 2)));
         suite.random("many different times", 20, r -> input(r.ints(r.between(5, 60), -99, 99)));
         suite.random("different times", 20, r -> input(r.permutation(r.between(2, 30))));
+        suite.random("close to the limits", 30, Tests::nearLimits);
+        suite.random("sorted, but one event is far off", 20, Tests::oneOff);
         suite.scale(
                 "in any order", sizesUpTo(30_000), (r, n) -> input(r.ints(n, -TIME_MAX, TIME_MAX)));
         suite.scale("the latest first", sizesUpTo(EVENTS_MAX), (r, n) -> input(descending(n)));
+        suite.extreme(
+                "70,000 equal times, then 50,000 earlier ones",
+                IntStream.range(0, EVENTS_MAX).map(i -> i < 70_000 ? 1 : 0).toArray());
+        suite.extreme(
+                "only the last of the most events is early",
+                IntStream.range(0, EVENTS_MAX).map(i -> i < EVENTS_MAX - 1 ? 0 : -1).toArray());
     }
 
     private static int[] descending(int n) {
         return IntStream.range(0, n).map(i -> n / 2 - i).toArray();
+    }
+
+    private static Input nearLimits(Rand r) {
+        int[] gaps = r.ints(r.between(6, 30), 0, 5);
+        return input(IntStream.of(gaps).map(gap -> r.pick(-1, 1) * (TIME_MAX - gap)).toArray());
+    }
+
+    private static Input oneOff(Rand r) {
+        int[] times = r.sortedInts(r.between(30, 150), -99, 99);
+        times[r.between(0, times.length - 1)] = r.pick(-100, 0, 100);
+        return input(times);
     }
 
     static void valid(int[] times) {

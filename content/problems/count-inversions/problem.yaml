@@ -2,7 +2,8 @@ name: Count Inversions
 difficulty: medium
 category: sorting-and-searching
 topics: [arrays, sorting, divide-and-conquer]
-aliases: [Reverse Pairs, LeetCode 493, inversion count, merge sort, fenwick tree, binary indexed tree]
+aliases: [Reverse Pairs, inversion count, merge sort, fenwick tree, binary indexed tree]
+similarTo: [LeetCode 493]
 signature: "countInversions(times: int[]) -> long"
 checker: exact
 complexity: {time: n log n, space: n, n: events}

@@ -22,9 +22,14 @@ public final class Tests implements TestSuite {
         suite.random("up to 100", 20, r -> input(r.between(5, 100)));
         suite.random("up to 5,000", 10, r -> input(r.between(101, 5_000)));
         suite.scale("table", doubling(N_MAX / 16, 5), (r, n) -> input(n));
+        suite.extreme("the largest table of the constraints", 100_000);
     }
 
     static void valid(int n) {
         require(n >= 0 && n <= N_MAX, "n lies between 0 and 1,000,000");
+    }
+
+    static void known(int n) {
+        require(n <= 100_000, "What if n is a million?");
     }
 }

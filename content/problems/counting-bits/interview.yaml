@@ -1,6 +1,6 @@
 clarifications:
   - question: How large can n get?
-    answer: n is between 0 and 1,000,000.
+    answer: n is between 0 and 100,000. As a follow-up, it goes up to a million.
     phrasings:
       - Can n be negative?
       - What range is n in?

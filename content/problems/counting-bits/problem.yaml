@@ -5,4 +5,4 @@ topics: [bits, dynamic-programming]
 aliases: [LeetCode 338, popcount, hamming weight, dp]
 signature: "countBits(n: int) -> int[]"
 checker: exact
-complexity: {time: n, space: "1"}
+complexity: {time: n, space: "1", usual: n log n}

@@ -1,6 +1,9 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import onsite.tests.*;
 
 /// A chain of all courses has a single order; a broad catalogue has a great many.
@@ -51,9 +54,17 @@ public final class Tests implements TestSuite {
                 "all others require one course",
                 5,
                 rows(ints(0, 2), ints(1, 2), ints(3, 2), ints(4, 2)));
-        suite.random("any pairs", 40, r -> anyPairs(r, r.between(1, 7)));
+        suite.edge("a circle of pairs with the same digits", 32, ring(1, 12, 11, 2, 14, 3, 4, 31));
+        suite.extreme("a short circle among 100,000 courses", COURSES_MAX, ring(farApart()));
+        suite.extreme(
+                "a short chain among 100,000 courses",
+                COURSES_MAX,
+                Arrays.copyOf(ring(farApart()), farApart().length - 1));
+        suite.extreme("the first course requires 300 others", 301, Shapes.star(301));
+        suite.random("any pairs", 40, r -> anyPairs(r, r.between(2, 7)));
         suite.random("small timetables", 30, r -> timetable(r, r.between(2, 10)));
         suite.random("longer timetables", 15, r -> timetable(r, r.between(20, 40)));
+        suite.random("one long circle or chain", 30, r -> circleOrChain(r, r.between(8, 40)));
         suite.scale("one long chain", sizesUpTo(75_000), Tests::chain);
         suite.scale("broad catalogue", sizesUpTo(75_000), Tests::broad);
     }
@@ -62,24 +73,19 @@ public final class Tests implements TestSuite {
     private static Input anyPairs(Rand r, int courses) {
         int[][] prerequisites = new int[r.between(0, courses + 1)][];
         for (int i = 0; i < prerequisites.length; i++) {
-            prerequisites[i] = r.ints(2, 0, courses - 1);
+            prerequisites[i] = r.distinctInts(2, 0, courses - 1);
         }
-        return input(courses, prerequisites);
+        return input(courses, distinct(prerequisites));
     }
 
     /// Has an order unless a last pair, added now and then, closes a circle.
     private static Input timetable(Rand r, int courses) {
         int[][] pairs = r.acyclicEdges(courses, r.between(courses / 2, 2 * courses));
-        if (r.chance(0.3) && pairs.length > 0) {
-            pairs = Arrays.copyOf(pairs, pairs.length + 1);
-            int[] repeated = pairs[r.between(0, pairs.length - 2)];
-            pairs[pairs.length - 1] = repeated.clone();
-        }
         if (r.chance(0.2)) {
             pairs = Arrays.copyOf(pairs, pairs.length + 1);
-            pairs[pairs.length - 1] = r.ints(2, 0, courses - 1);
+            pairs[pairs.length - 1] = r.distinctInts(2, 0, courses - 1);
         }
-        return input(courses, pairs);
+        return input(courses, distinct(pairs));
     }
 
     /// A third of n are courses, all in one chain that runs against the numbers; the other pairs
@@ -94,7 +100,7 @@ public final class Tests implements TestSuite {
             prerequisites[2 * i - 2] = ints(order[i], order[i - 1]);
             prerequisites[2 * i - 1] = ints(order[i], order[earlier]);
         }
-        return input(courses, prerequisites);
+        return input(courses, distinct(prerequisites));
     }
 
     private static int[] nearlyDescending(Rand r, int n) {
@@ -123,7 +129,38 @@ public final class Tests implements TestSuite {
             prerequisites[i] = ints(name[course], name[r.between(0, foundations - 1)]);
         }
         r.shuffle(prerequisites);
-        return input(courses, prerequisites);
+        return input(courses, distinct(prerequisites));
+    }
+
+    /// Each course requires the next, and the last one requires the first.
+    private static int[][] ring(int... courses) {
+        int[][] pairs = new int[courses.length][];
+        Arrays.setAll(pairs, i -> ints(courses[i], courses[(i + 1) % courses.length]));
+        return pairs;
+    }
+
+    private static Input circleOrChain(Rand r, int courses) {
+        int[][] pairs = ring(r.permutation(courses));
+        r.shuffle(pairs);
+        return input(courses, Arrays.copyOf(pairs, courses - r.between(0, 1)));
+    }
+
+    /// Different courses. For each usual factor, two pairs of neighbors have the same key a ·
+    /// factor + b in 32 bits, and so have two pairs that are read backward.
+    private static int[] farApart() {
+        int[] factors = ints(31, 1_000, 10_000, 65_536, 100_000, 100_001, 100_003, 1_000_000);
+        int[] courses = new int[8 * factors.length];
+        for (int i = 0; i < 2 * factors.length; i++) {
+            int factor = factors[i / 2];
+            int step = factor < COURSES_MAX ? 1 : (int) ((1L << 32) / factor + 1);
+            int a = 100 + 10 * i;
+            int b = 99_000 + 7 * i;
+            int c = a + step;
+            int d = b - step * factor;
+            int[] four = i % 2 == 0 ? ints(a, b, c, d) : ints(b, a, d, c);
+            System.arraycopy(four, 0, courses, 4 * i, 4);
+        }
+        return courses;
     }
 
     static void valid(int courses, int[][] prerequisites) {
@@ -167,5 +204,21 @@ public final class Tests implements TestSuite {
                             + pair[1]
                             + ", which it requires");
         }
+    }
+
+    static void known(int courses, int[][] prerequisites) {
+        require(
+                Arrays.stream(prerequisites).allMatch(pair -> pair[0] != pair[1]),
+                "What if a course requires itself?");
+        require(
+                distinct(prerequisites).length == prerequisites.length,
+                "What if the same pair is listed twice?");
+    }
+
+    private static int[][] distinct(int[][] pairs) {
+        Set<List<Integer>> seen = new HashSet<>();
+        return Arrays.stream(pairs)
+                .filter(pair -> seen.add(List.of(pair[0], pair[1])))
+                .toArray(int[][]::new);
     }
 }

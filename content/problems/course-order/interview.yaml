@@ -10,7 +10,7 @@ clarifications:
       - Should smaller numbers come first?
       - How do I break ties?
   - question: Can the same pair be listed twice?
-    answer: There may be duplicates. They don't change which orders are valid.
+    answer: All pairs are distinct.
     phrasings:
       - Are there duplicates?
       - Are the pairs unique?

@@ -3,6 +3,7 @@ import static onsite.tests.Values.*;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import onsite.tests.*;
 
@@ -81,11 +82,24 @@ public final class Tests implements TestSuite {
                 "a ring with a chord and a tail",
                 5,
                 rows(ints(0, 1), ints(1, 2), ints(2, 3), ints(3, 0), ints(1, 3), ints(4, 2)));
+        suite.edge(
+                "links that read alike without a separator", 113, rows(ints(1, 112), ints(11, 12)));
+        suite.edge("links with the same Java hash code", 34, rows(ints(0, 33), ints(1, 2)));
         suite.random("few servers", 60, r -> sparse(r, r.between(1, 8)));
         suite.random("more servers", 20, r -> sparse(r, r.between(15, 35)));
+        suite.random("rings joined by links, in any order", 30, Tests::joinedRings);
         suite.scale("a chain of rings", sizesUpTo(50_000), Tests::rings);
         suite.scale("a ladder", sizesUpTo(25_000), (r, n) -> ladder(n));
         suite.extreme("many servers and one link", SERVERS_MAX / 2, rows(ints(0, 1)));
+        suite.extreme(
+                "257 parallel links",
+                2,
+                Collections.nCopies(257, ints(0, 1)).toArray(int[][]::new));
+        suite.extreme(
+                "links between high numbers that collide in a packed key",
+                SERVERS_MAX,
+                colliding());
+        suite.extreme("one server is linked with all others", 34_000, star(34_000));
     }
 
     private static Input sparse(Rand r, int servers) {
@@ -120,6 +134,41 @@ public final class Tests implements TestSuite {
         int[][] more = Arrays.copyOf(links, links.length + 1);
         more[links.length] = ints(2 * columns - 1, 2 * columns);
         return input(2 * columns + 1, more);
+    }
+
+    /// Each ring hangs on an earlier server, directly or by a link.
+    private static Input joinedRings(Rand r) {
+        List<int[]> links = new ArrayList<>();
+        int servers = 1;
+        while (servers < 25) {
+            int first = r.between(0, servers - 1);
+            if (r.chance(0.6)) {
+                links.add(ints(first, servers));
+                first = servers++;
+            }
+            int last = first;
+            for (int i = r.between(1, 12); i > 0; i--) {
+                links.add(ints(last, servers));
+                last = servers++;
+            }
+            links.add(ints(last, first));
+        }
+        return input(servers, r.renamed(links.toArray(int[][]::new), servers));
+    }
+
+    /// With a × factor + b in 32 bits as the key, for several factors. Then a ring with a tail.
+    private static int[][] colliding() {
+        return rows(
+                ints(0, 1),
+                ints(21_474, 167_297),
+                ints(42_949, 67_297),
+                ints(1, 2),
+                ints(0, 65_538),
+                ints(0, 100_002),
+                ints(199_996, 199_997),
+                ints(199_997, 199_998),
+                ints(199_998, 199_996),
+                ints(199_998, 199_999));
     }
 
     static void valid(int servers, int[][] links) {

@@ -2,7 +2,8 @@ name: Critical Links
 difficulty: hard
 category: trees-and-graphs
 topics: [graphs, bridges, depth-first-search]
-aliases: [Critical Connections in a Network, LeetCode 1192, cut edges, tarjan, low-link, dfs]
+aliases: [Critical Connections in a Network, cut edges, tarjan, low-link, dfs]
+similarTo: [LeetCode 1192]
 signature: "criticalLinks(servers: int, links: int[][]) -> int[]"
 checker: exact
 complexity: {time: n, space: n, n: servers plus links}

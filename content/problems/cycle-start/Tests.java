@@ -36,12 +36,15 @@ public final class Tests implements TestSuite {
         suite.edge("1,500 nodes, the last points to itself", cyclic(1_499, upTo(1_500)));
         suite.random("short chains", 40, r -> chain(r, r.between(1, 9), 2));
         suite.random("longer chains", 20, r -> chain(r, r.between(10, 60), VALUE_MAX));
+        suite.random("longer chains of equal values", 30, r -> chain(r, r.between(10, 70), 0));
         suite.scale("back to the middle", sizesUpTo(200_000), (r, n) -> cycle(r, n, n / 2));
         suite.scale("back almost to the end", sizesUpTo(200_000), (r, n) -> cycle(r, n, n - 3));
         suite.scale(
                 "without a cycle",
                 sizesUpTo(200_000),
                 (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX))));
+        suite.extreme(
+                "a cycle of 100,001 equal values after the head", cyclic(1, new int[100_002]));
     }
 
     private static int[] upTo(int n) {

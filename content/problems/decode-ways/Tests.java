@@ -30,16 +30,24 @@ public final class Tests implements TestSuite {
         suite.edge("every pair is a letter", "1111111");
         suite.edge("pairs up to 26 and beyond", "22262728");
         suite.edge("ones only", "1".repeat(25));
-        suite.edge("no way at the start, and countless ways after it", "30" + "1".repeat(100));
+        suite.edge("no way at the start, and countless ways after it", "30" + "1".repeat(98));
+        suite.edge("100 digits with one way", "1020".repeat(25));
+        suite.edge("100 digits, only the last has no letter", "9".repeat(99) + "0");
+        suite.extreme("the most ways that fit into 32 bits", "1".repeat(45));
         suite.random("small digits", 60, r -> input(r.word(r.between(1, 10), "0123")));
         suite.random("ones and twos", 20, r -> input(r.word(r.between(5, 20), "12")));
         suite.random("all digits", 30, r -> input(r.word(r.between(3, 20), "0123456789")));
         suite.random("no zeros", 20, r -> input(r.word(r.between(3, 20), "1234567")));
+        suite.random("encoded messages", 40, Tests::encoded);
+        suite.extreme("100 digits with many ways", "127".repeat(30) + "9".repeat(10));
         suite.scale("many ways", doubling(LENGTH_MAX / 16, 5), Tests::manyWays);
         suite.scale(
                 "no way, because of the end",
-                doubling(64, 4),
+                ints(25, 50, 100, 256, 512),
                 (r, n) -> input("1".repeat(n - 2) + "00"));
+        suite.extreme("a zero ends a long run of ones and twos", "12".repeat(23) + "0");
+        suite.extreme(
+                "two long runs whose ways multiply", "1".repeat(22) + "10" + "2".repeat(22) + "7");
     }
 
     /// Each 12 can be one letter or two. The digits from 7 to 9 are always letters of their own.
@@ -49,6 +57,14 @@ public final class Tests implements TestSuite {
             s.append("12").append(r.word(n / CHOICES - 2, "789"));
         }
         return input(s + r.word(n - s.length(), "789"));
+    }
+
+    private static Input encoded(Rand r) {
+        var s = new StringBuilder();
+        for (int left = r.between(6, 12); left > 0; left--) {
+            s.append(r.chance(0.2) ? r.pick(10, 20) : r.between(1, 26));
+        }
+        return input(s.toString());
     }
 
     static void valid(String s) {
@@ -65,5 +81,9 @@ public final class Tests implements TestSuite {
             }
         }
         require(ways[s.length()] <= Integer.MAX_VALUE, "the result is at most 2,147,483,647");
+    }
+
+    static void known(String s) {
+        require(s.length() <= 100, "What if there are 10,000 digits?");
     }
 }

@@ -15,7 +15,7 @@ clarifications:
       - Do I need a long?
       - Can the count overflow?
   - question: How long can the string get?
-    answer: It has 1 to 10,000 digits, so be careful with deep recursion.
+    answer: It has 1 to 100 digits.
     phrasings:
       - Can it be empty?
       - What's the maximum length?

@@ -47,8 +47,31 @@ public final class Tests implements TestSuite {
                         .call("getNewsFeed", 1)
                         .call("getNewsFeed", 11)
                         .build());
+        suite.edge(
+                "the largest IDs",
+                constructed()
+                        .call("follow", ID_MAX - 1, ID_MAX)
+                        .call("postTweet", ID_MAX, ID_MAX)
+                        .call("getNewsFeed", ID_MAX - 1)
+                        .build());
+        suite.edge(
+                "a user posts after ten followees",
+                crowd(10).call("postTweet", 1, 99).call("getNewsFeed", 1).build());
+        suite.edge(
+                "the largest tweet ID by the last user",
+                constructed()
+                        .call("follow", 1, 500)
+                        .call("postTweet", 500, ID_MAX)
+                        .call("postTweet", 1, 1)
+                        .call("getNewsFeed", 1)
+                        .build());
+        suite.edge(
+                "old tweets return after an unfollow",
+                network("1+2 1+3 " + "1! 3! ".repeat(20) + "2! ".repeat(300) + "1? 1-2 1? 1-3 1?"));
         suite.random("few users", 50, r -> calls(r, r.between(5, 30), 3));
         suite.random("more users", 20, r -> calls(r, r.between(50, 150), 8));
+        suite.random("a user follows more than ten others", 40, Tests::manyFollowees);
+        suite.random("user IDs that look alike", 20, Tests::similarIds);
         suite.scale("two users post a lot", sizesUpTo(100_000), Tests::busyUsers);
         suite.scale("strangers post a lot", sizesUpTo(100_000), Tests::busyStrangers);
         suite.extreme("a user follows as many as allowed", mostFollowees());
@@ -60,8 +83,8 @@ public final class Tests implements TestSuite {
         var network = constructed();
         int tweet = 500;
         for (String call : calls.split(" ")) {
-            int user = 1_000 * (call.charAt(0) - '0');
-            int other = call.length() > 2 ? 1_000 * (call.charAt(2) - '0') : 0;
+            int user = 491 + (call.charAt(0) - '0');
+            int other = call.length() > 2 ? 491 + (call.charAt(2) - '0') : 0;
             switch (call.charAt(1)) {
                 case '!' -> network.call("postTweet", user, tweet--);
                 case '?' -> network.call("getNewsFeed", user);
@@ -101,13 +124,13 @@ public final class Tests implements TestSuite {
 
     /// User 1 follows someone who posted a single tweet, long ago.
     private static Input busyStrangers(Rand r, int n) {
-        var network = constructed().call("follow", 1, 2).call("postTweet", 2, ID_MAX);
-        int former = n / 40;
+        var network = constructed().call("follow", 1, 2).call("postTweet", 2, CALLS_MAX);
+        int former = Math.min(n / 40, 498);
         for (int user = 3; user < 3 + former; user++) {
             network.call("follow", 1, user).call("unfollow", 1, user);
         }
         for (int tweet = 1; tweet < n / 2 - 1 - 2 * former; tweet++) {
-            network.call("postTweet", r.between(3, 1_000), tweet);
+            network.call("postTweet", r.between(3, 500), tweet);
         }
         for (int i = n / 2; i < n; i++) {
             network.call("getNewsFeed", 1);
@@ -121,6 +144,47 @@ public final class Tests implements TestSuite {
             network.call("follow", 1, user).call("postTweet", user, user);
         }
         return input(network.call("getNewsFeed", 1).build());
+    }
+
+    /// User 1 follows the next users, and each of them posts once.
+    private static Calls.Builder crowd(int followees) {
+        var network = constructed();
+        for (int user = 2; user <= followees + 1; user++) {
+            network.call("follow", 1, user).call("postTweet", user, user);
+        }
+        return network;
+    }
+
+    private static Input manyFollowees(Rand r) {
+        int followees = r.pick(10, 11, 12, 20, 40, 70);
+        var network = crowd(followees);
+        for (int tweet : r.distinctInts(60, 100, ID_MAX)) {
+            int other = r.between(2, followees + 1);
+            switch (r.between(0, 9)) {
+                case 0, 1, 2, 3 -> network.call("postTweet", other, tweet);
+                case 4 -> network.call("postTweet", 1, tweet);
+                case 5 -> network.call("follow", 1, other);
+                case 6 -> network.call("unfollow", 1, other);
+                default -> network.call("getNewsFeed", 1);
+            }
+        }
+        return input(network.build());
+    }
+
+    private static Input similarIds(Rand r) {
+        int[] users = {1, 2, 11, 12, 33, 65, 101, 112, 257, 500};
+        var network = constructed();
+        for (int user : users) {
+            network.call("postTweet", user, user);
+        }
+        for (int i = 0; i < 40; i++) {
+            r.shuffle(users);
+            network.call(r.chance(0.7) ? "follow" : "unfollow", users[0], users[1]);
+        }
+        for (int user : users) {
+            network.call("getNewsFeed", user);
+        }
+        return input(network.build());
     }
 
     static void valid(Calls network) {
@@ -156,6 +220,15 @@ public final class Tests implements TestSuite {
                             "nobody follows more than 100 users, unlike user " + call.intAt(0));
                 }
                 default -> {}
+            }
+        }
+    }
+
+    static void known(Calls network) {
+        for (Calls.Call call : network.calls()) {
+            int users = call.method().equals("postTweet") ? 1 : call.arguments().size();
+            for (int i = 0; i < users; i++) {
+                require(call.intAt(i) <= 500, "What if user IDs go up to a million?");
             }
         }
     }

@@ -15,6 +15,16 @@ public final class Tests implements TestSuite {
         suite.edge("points that collide as 1000x + y", around(0, 0, 1, 0, 1000, 0, 1000, 1000));
         suite.random("a tiny area", 40, r -> mixed(r, r.between(8, 25), 2));
         suite.random("a small area", 20, r -> mixed(r, r.between(30, 60), 4));
+        suite.random("points along the border", 15, r -> among(r, 0, 1, 999, 1000));
+        suite.random("coordinates with similar digits", 15, r -> among(r, 1, 11, 101, 111));
+        suite.random(
+                "evenly spaced points",
+                30,
+                r -> {
+                    int step = r.pick(10, 31, 32, 100, 128, 256, 333);
+                    int low = r.pick(0, 1, 1000 - 3 * step);
+                    return among(r, low, low + 1, low + step, low + 2 * step);
+                });
         suite.scale("a crowded row and column", doubling(186, 5), Tests::crowded);
         suite.extreme("many copies of three corners", copies());
     }
@@ -59,6 +69,15 @@ public final class Tests implements TestSuite {
             }
         }
         return calls.build();
+    }
+
+    private static Input among(Rand r, int... coordinates) {
+        var calls = constructed();
+        for (int i = 0; i < 50; i++) {
+            int[] point = ints(r.pick(coordinates), r.pick(coordinates));
+            calls.call(r.between(0, 50) > i ? "add" : "count", point);
+        }
+        return input(calls.build());
     }
 
     static void valid(Calls squares) {

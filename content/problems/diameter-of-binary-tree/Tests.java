@@ -2,7 +2,9 @@ import static onsite.tests.Shapes.*;
 import static onsite.tests.Values.*;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -35,8 +37,20 @@ public final class Tests implements TestSuite {
                 tree(1, 2, 3, 4, 5, null, null, 6, null, null, null, 7));
         suite.edge("equal values", tree(0, 0, 0, 0, 0, null, null, 0));
         suite.edge("large values", tree(VALUE_MAX, -VALUE_MAX, VALUE_MAX));
+        suite.edge("the longest path avoids the side with more servers", bushAndFork(2, 4, 6, 6));
+        suite.edge("the same, mirrored and further down", bushAndFork(11, 5, 9, 8));
+        suite.extreme("a path of 66,000 servers", twoSides(66_001));
         suite.random("small trees", 60, r -> input(r.binaryTree(r.between(1, 8), 0, 9)));
         suite.random("larger trees", 30, r -> input(r.binaryTree(r.between(15, 50), -100, 100)));
+        suite.random(
+                "a full subtree beside two long branches",
+                40,
+                r ->
+                        bushAndFork(
+                                r.between(2, 31),
+                                r.between(3, 5),
+                                r.between(4, 10),
+                                r.between(4, 10)));
         suite.scale(
                 "a chain to the left", sizesUpTo(50_000), (r, n) -> input(leftChain(n, d -> 1)));
         suite.scale("two long sides", sizesUpTo(50_000), (r, n) -> input(twoSides(n)));
@@ -53,6 +67,37 @@ public final class Tests implements TestSuite {
             levels.add(1);
         }
         return new TreeValue(levels);
+    }
+
+    /// Places are numbered as in a heap, from 1. A full tree of this height starts at `bush`, and
+    /// its sibling has two chains of these lengths.
+    private static Input bushAndFork(long bush, int height, int left, int right) {
+        Set<Long> places = new HashSet<>();
+        for (long above = bush / 2; above > 0; above /= 2) {
+            places.add(above);
+        }
+        for (int depth = 0; depth < height; depth++) {
+            for (long i = 0; i < 1L << depth; i++) {
+                places.add((bush << depth) + i);
+            }
+        }
+        long fork = bush ^ 1;
+        for (int depth = 0; depth <= left; depth++) {
+            places.add(fork << depth);
+        }
+        for (int depth = 0; depth < right; depth++) {
+            places.add((2 * fork + 1) << depth);
+        }
+        List<Long> queue = new ArrayList<>(List.of(1L));
+        List<Integer> levels = new ArrayList<>();
+        for (int i = 0; i < queue.size(); i++) {
+            long place = queue.get(i);
+            levels.add(places.contains(place) ? 0 : null);
+            if (places.contains(place)) {
+                queue.addAll(List.of(2 * place, 2 * place + 1));
+            }
+        }
+        return input(new TreeValue(levels));
     }
 
     static void valid(TreeValue root) {

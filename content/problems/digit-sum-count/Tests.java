@@ -44,10 +44,13 @@ public final class Tests implements TestSuite {
         suite.random("short ranges", 50, r -> batch(r, r.between(1, 5), 300, 20));
         suite.random("longer ranges", 25, r -> batch(r, r.between(1, 4), 20_000, 30));
         suite.random("long numbers", 5, r -> batch(r, 2, NUMBER_MAX, SUM_MAX));
+        suite.random("ends near round numbers", 15, Tests::nearRound);
         suite.scale(
                 "queries up to 10¹⁸",
                 doubling(QUERIES_MAX / 16, 5),
                 (r, n) -> batch(r, n, NUMBER_MAX, SUM_MAX));
+        suite.extreme("the whole range, every digit sum", everySum(0, NUMBER_MAX));
+        suite.extreme("just inside the whole range, every digit sum", everySum(2, NUMBER_MAX - 2));
     }
 
     private static Input queries(long[]... queries) {
@@ -63,6 +66,25 @@ public final class Tests implements TestSuite {
                     long b = r.between(0L, numberMax);
                     return longs(Math.min(a, b), Math.max(a, b), r.between(0, sumMax));
                 });
+        return queries(queries);
+    }
+
+    /// The sum is the digit sum of one of the ends.
+    private static Input nearRound(Rand r) {
+        long[][] queries = new long[4][];
+        for (int i = 0; i < queries.length; i++) {
+            long round = Long.parseLong(r.pick("1", "1", "2", "9") + "0".repeat(r.between(9, 17)));
+            long high = round + r.between(-2, 1);
+            long low = r.chance(0.5) ? high - r.between(0, 20) : round / 10 + r.between(-1, 1);
+            int sum = String.valueOf(r.chance(0.5) ? low : high).chars().map(c -> c - '0').sum();
+            queries[i] = longs(low, high, sum);
+        }
+        return queries(queries);
+    }
+
+    private static Input everySum(long low, long high) {
+        long[][] queries = new long[SUM_MAX + 1][];
+        Arrays.setAll(queries, sum -> longs(low, high, sum));
         return queries(queries);
     }
 

@@ -19,6 +19,8 @@ public final class Tests implements TestSuite {
                 "three letters",
                 30,
                 r -> input(r.word(r.between(6, 14), "abB"), r.word(r.between(2, 5), "abB")));
+        suite.random(
+                "a few letters are deleted", 30, r -> shortened(r, r.between(14, 22), 4, "ab"));
         suite.extreme("an answer close to the limit", "a".repeat(33) + "b", "a".repeat(13) + "b");
         suite.extreme("an answer above one billion", "a".repeat(33), "a".repeat(16));
         suite.extreme("counts for prefixes exceed 64 bits", "a".repeat(100), "a".repeat(97));
@@ -30,10 +32,34 @@ public final class Tests implements TestSuite {
                 "almost every letter is needed",
                 doubling(62, 5),
                 (r, n) -> input("a".repeat(n), "a".repeat(n - 3)));
+        suite.extreme(
+                "a long string of all letters, a few are deleted",
+                shortened(
+                        Rand.seeded(1),
+                        1_000,
+                        9,
+                        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"));
+        suite.extreme(
+                "a long string of two letters, a few are deleted",
+                shortened(Rand.seeded(2), 300, 8, "aA"));
+        suite.extreme("one letter 1,000 times, three are kept", "z".repeat(1_000), "zzz");
+        suite.extreme(
+                "one way after countless dead ends",
+                "a".repeat(40) + "b" + "a".repeat(200),
+                "a".repeat(40) + "b");
     }
 
     private static String around(int count, String middle) {
         return "a".repeat(count) + middle + "a".repeat(count);
+    }
+
+    private static Input shortened(Rand r, int n, int deletions, String letters) {
+        String s = r.word(n, letters);
+        var t = new StringBuilder(s);
+        for (int i = 0; i < deletions; i++) {
+            t.deleteCharAt(r.between(0, t.length() - 1));
+        }
+        return input(s, t.toString());
     }
 
     static void valid(String s, String t) {

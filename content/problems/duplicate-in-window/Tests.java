@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 /// Random ids come from small ranges, so that repetitions occur at distances around k.
@@ -38,13 +39,32 @@ public final class Tests implements TestSuite {
                 "ids that a small cache of boxed numbers does not hold", ints(1000, 2000, 1000), 2);
         suite.edge("the largest and the smallest id", ints(ID_MAX, -ID_MAX, ID_MAX, -ID_MAX), 2);
         suite.edge("different ids with the same hash in Python", ints(-1, -2), 1);
+        suite.edge(
+                "ids that agree in their lowest bits",
+                ints(0, 1 << 16, 1 << 20, 1 << 24, 1 << 29),
+                9);
+        suite.edge(
+                "ids that differ by common moduli",
+                ints(-ID_MAX, 7, 9, 0, 1_000_003, 998_244_353),
+                9);
+        suite.edge(
+                "large ids that differ by one", ints(ID_MAX, ID_MAX - 1, -ID_MAX, 1 - ID_MAX), 9);
         suite.random("small windows", 60, r -> arrivals(r, r.between(1, 12), 8, 5));
         suite.random("larger windows", 20, r -> arrivals(r, r.between(20, 50), 200, 25));
+        suite.random("one repetition at about distance k", 30, Tests::oneRepetition);
         suite.scale(
                 "all ids are different",
                 sizesUpTo(200_000),
                 (r, n) -> input(r.distinctInts(n, 0, 9_999_999), n / 2));
         suite.scale("every id comes back too late", sizesUpTo(200_000), Tests::tooLate);
+        suite.extreme(
+                "a distance of exactly k, above 100,000",
+                IntStream.rangeClosed(0, 100_002).map(i -> i % 100_002).toArray(),
+                100_002);
+        suite.extreme(
+                "three ids take turns until the last one",
+                IntStream.range(0, 300_000).map(i -> Math.min(i, 299_998) % 3).toArray(),
+                2);
     }
 
     private static Input arrivals(Rand r, int n, int ids, int kMax) {
@@ -60,6 +80,14 @@ public final class Tests implements TestSuite {
         }
         ids[n - 1] = ids[n - 2];
         return input(ids, n / 2 - 1);
+    }
+
+    private static Input oneRepetition(Rand r) {
+        int distance = r.between(8, 140);
+        int[] ids = r.distinctInts(distance + r.between(1, 60), -999, 999);
+        int first = r.between(0, ids.length - 1 - distance);
+        ids[first + distance] = ids[first];
+        return input(ids, distance - r.between(0, 1));
     }
 
     static void valid(int[] ids, int k) {

@@ -2,7 +2,8 @@ name: Duplicate within a Window
 difficulty: easy
 category: hash-tables
 topics: [arrays, hash-map, hash-set, sliding-window]
-aliases: [Contains Duplicate II, LeetCode 219, contains nearby duplicate]
+aliases: [Contains Duplicate II, contains nearby duplicate]
+similarTo: [LeetCode 219]
 signature: "firstRepeat(ids: int[], k: int) -> int"
 checker: exact
 complexity: {time: n, space: n}

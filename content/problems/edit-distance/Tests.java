@@ -26,15 +26,36 @@ public final class Tests implements TestSuite {
         suite.edge("all three kinds of edits", "xabcd", "abzde");
         suite.edge("the longest source", "a".repeat(LENGTH_MAX), "a");
         suite.edge("the longest target", "a", "a".repeat(LENGTH_MAX));
+        suite.edge("a source of 500 letters", "a".repeat(500), "a");
+        suite.edge("a target of 500 letters", "a", "a".repeat(500));
         suite.random("two letters", 40, r -> words(r, r.between(0, 5), r.between(0, 5), "ab"));
         suite.random("three letters", 30, r -> words(r, r.between(2, 7), r.between(2, 7), "abc"));
         suite.random("a few edits", 20, r -> edited(r, r.word(r.between(3, 7), "abcd")));
-        suite.scale("two letters, long", doubling(45, 5), (r, n) -> words(r, n, n, "ab"));
-        suite.scale("equal letters", doubling(45, 5), Tests::equal);
+        suite.scale("two letters, long", sizes(), (r, n) -> words(r, n, n, "ab"));
+        suite.scale("equal letters", sizes(), Tests::equal);
         suite.extreme(
                 "the common part is far to one side",
                 "y".repeat(70) + "a".repeat(80) + "b".repeat(80),
                 "a".repeat(80) + "b".repeat(80) + "z".repeat(70));
+        Rand fixed = Rand.seeded(1);
+        String letters = "abcdefghijklmnopqrstuvwxyz";
+        for (int n : ints(12, 20, 33, 65, 130)) {
+            suite.extreme("words of " + n + " and fewer letters", words(fixed, n, n - 3, "abcz"));
+        }
+        suite.extreme("long words of all letters", words(fixed, 300, 500, letters));
+        String common = fixed.word(300, letters);
+        suite.extreme(
+                "the common part is 140 places to one side",
+                common + "z".repeat(140),
+                "y".repeat(140) + common);
+        suite.extreme(
+                "keeping the longest common part costs too much",
+                "abcdefgh" + "pqx".repeat(12),
+                "pqy".repeat(12) + "abcdefgh");
+    }
+
+    private static int[] sizes() {
+        return ints(45, 90, 180, 360, 500);
     }
 
     private static Input words(Rand r, int n, int m, String alphabet) {
@@ -73,5 +94,11 @@ public final class Tests implements TestSuite {
         require(
                 word.chars().allMatch(c -> c >= 'a' && c <= 'z'),
                 name + " has only the letters a to z");
+    }
+
+    static void known(String source, String target) {
+        require(
+                source.length() <= 500 && target.length() <= 500,
+                "What if a word has more than 500 letters?");
     }
 }

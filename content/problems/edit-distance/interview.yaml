@@ -10,7 +10,7 @@ clarifications:
       - Do you want the list of edits?
       - Is the number enough?
   - question: Can the words be empty?
-    answer: Either word may be empty, and neither has more than 750 letters. Two empty words have a distance of 0.
+    answer: Either word may be empty, and neither has more than 500 letters. Two empty words have a distance of 0.
     phrasings:
       - How long can the words be?
       - What's the distance between two empty strings?

@@ -24,13 +24,15 @@ public final class Tests implements TestSuite {
         suite.edge("backslashes and separators", strings("\\", "\\,", ",\\", "\\\\", "\\n"));
         suite.edge("quotes and brackets", strings("\"", "[\"a\",\"b\"]", "'", "{}"));
         suite.edge("a string of ten characters", strings("abcdefghij", "k"));
+        suite.edge("a string of 200 characters", strings("x".repeat(200), "y"));
         suite.edge("a long string", strings("x".repeat(LENGTH_MAX), "y"));
         suite.edge("other alphabets", strings("größer", "日本", "😀", "é"));
         suite.edge("words that mean null", strings("null", "None", "nil", "\u0000"));
         suite.edge("repeated strings", strings("ab", "ab", "ab"));
         suite.edge("every ASCII character", (Object) characters(0, 127));
         suite.edge("every ASCII character twice", (Object) doubled(characters(0, 127)));
-        suite.edge("accents and symbols", (Object) characters(128, 767));
+        suite.edge("accents and symbols", (Object) characters(128, 255));
+        suite.edge("characters beyond one byte", (Object) characters(256, 767));
         suite.edge("characters without a meaning", (Object) characters(0xE000, 0xE0FF));
         suite.edge(
                 "the rarest characters",
@@ -43,8 +45,20 @@ public final class Tests implements TestSuite {
                 strings("%2C", "%2c", "%25", "%23", "%3B", "%7C", "%20", "%0A", "&#44;", "&amp;"));
         suite.edge(
                 "a backslash before every ASCII character", (Object) escaped(characters(0, 127)));
+        suite.edge("long strings of accents", strings("é".repeat(128), "ÿ".repeat(200), "a"));
+        suite.edge("accents that look like UTF-8 bytes", strings("Ã©", "Â", "©", "ï»¿", "ÿþ"));
+        suite.edge(
+                "long runs of backslashes, digits and separators",
+                strings("\\".repeat(199), "9".repeat(200), "#".repeat(200), ",".repeat(200)));
+        suite.edge("300 empty strings", (Object) ",".repeat(299).split(",", -1));
+        suite.extreme("every length up to 200", (Object) everyLength());
+        suite.extreme("every pair of ASCII characters", (Object) everyPair());
         suite.random("separators and digits", 30, r -> tricky(r, r.between(0, 6), 4));
         suite.random("longer strings", 15, r -> tricky(r, r.between(1, 6), 30));
+        suite.random(
+                "long strings of any characters",
+                15,
+                r -> input((Object) r.words(3, 60, 200, String.join("", characters(0, 255)))));
         suite.scale("many short strings", sizesUpTo(CHARACTERS_MAX), Tests::lines);
     }
 
@@ -72,6 +86,21 @@ public final class Tests implements TestSuite {
         return Arrays.stream(strings).map(each -> "\\" + each).toArray(String[]::new);
     }
 
+    private static String[] everyLength() {
+        return IntStream.rangeClosed(0, 200).mapToObj("x"::repeat).toArray(String[]::new);
+    }
+
+    /// Each character before and after each other one.
+    private static String[] everyPair() {
+        return IntStream.range(0, 256)
+                .mapToObj(i -> between(Character.toString(i / 2), i % 2 * 64))
+                .toArray(String[]::new);
+    }
+
+    private static String between(String separator, int first) {
+        return separator + String.join(separator, characters(first, first + 63)) + separator;
+    }
+
     static void valid(List<String> strs) {
         require(strs.size() <= STRINGS_MAX, "strs has up to 200,000 strings");
         long characters = 0;
@@ -83,5 +112,15 @@ public final class Tests implements TestSuite {
             characters += each.length();
         }
         require(characters <= CHARACTERS_MAX, "all strings have up to 600,000 characters");
+    }
+
+    static void known(List<String> strs) {
+        require(!strs.isEmpty(), "What if the array is empty?");
+        require(
+                strs.stream().allMatch(each -> each.length() <= 200),
+                "What if a string has 1,000 characters?");
+        require(
+                strs.stream().flatMapToInt(String::chars).allMatch(c -> c < 256),
+                "What if the strings can contain any Unicode character?");
     }
 }

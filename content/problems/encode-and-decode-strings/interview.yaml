@@ -1,6 +1,6 @@
 clarifications:
   - question: Which characters can the strings contain?
-    answer: Any character can occur, including line breaks, commas, and emoji.
+    answer: Any character with a code from 0 to 255 can occur, including line breaks and commas. As a follow-up, allow all of Unicode.
     phrasings:
       - Is it just ASCII?
       - Is there a character that never occurs?

@@ -46,6 +46,14 @@ public final class Tests implements TestSuite {
         suite.edge("the largest result", rule("1000000000 1000000000 + 147483647 +"));
         suite.edge("the smallest result", rule("-1000000000 1000000000 - 147483647 -"));
         suite.edge("a large product", rule("46340 46340 *"));
+        suite.edge("a quotient just below 1", rule("999999999 1000000000 /"));
+        suite.edge("a quotient just above -2", rule("-999999999 500000000 /"));
+        suite.edge("an exact quotient whose divisor has no exact reciprocal", rule("49 49 / 7 *"));
+        suite.edge("numbers that are the codes of the operators", rule("42 43 45 47 + - *"));
+        suite.edge("the largest result is divided", rule("1000000000 2 * 147483647 + -3 /"));
+        suite.edge(
+                "parts that end or begin like other parts",
+                rule("1 2 + 11 2 + * 1 2 + -1 2 + - -"));
         suite.random("short rules", 50, r -> rule(r, r.between(1, 6), 9));
         suite.random("longer rules", 25, r -> rule(r, r.between(10, 40), 100));
         suite.random("large numbers", 20, r -> rule(r, r.between(3, 20), NUMBER_MAX));

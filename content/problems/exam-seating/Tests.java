@@ -33,10 +33,27 @@ public final class Tests implements TestSuite {
         suite.random("few broken seats", 20, r -> hall(r, 3, r.between(3, 5), 0.1));
         suite.random("many broken seats", 20, r -> hall(r, r.between(3, 6), 4, 0.6));
         suite.random("long rows", 20, r -> hall(r, 2, r.between(6, 8), 0.3));
+        suite.random("medium halls", 30, r -> hall(r, r.between(4, 5), r.between(5, 6), 0.45));
+        suite.scale("five to eight rows", ints(5, 6, 7, 8), (r, n) -> hall(r, n, COLUMNS_MAX, 0.1));
         suite.scale(
                 "eight columns",
                 doubling(ROWS_MAX / 16, 5),
                 (r, n) -> hall(r, n, COLUMNS_MAX, 0.1));
+        suite.extreme("eight rows of eight, few broken seats", hall(Rand.seeded(8), 8, 8, 0.05));
+        suite.extreme("eight rows of eight, no broken seats", hall(Rand.seeded(1), 8, 8, 0));
+        suite.extreme("eight rows of seven, no broken seats", hall(Rand.seeded(1), 8, 7, 0));
+        suite.extreme("eight rows of eight, many broken seats", hall(Rand.seeded(2), 8, 8, 0.3));
+        suite.extreme(
+                "eight rows of eight, half of the seats broken", hall(Rand.seeded(3), 8, 8, 0.5));
+        suite.extreme(
+                "the seat with the fewest neighbors is a trap",
+                hall("...#..", "#.....", "#...#.", "#.##.#", ".#....", ".....#"));
+        suite.extreme(
+                "two broken seats in a wide hall",
+                hall("........", "........", "...#....", "....#..."));
+        suite.extreme(
+                "broken seats divide a wide hall",
+                hall(".##....#", "...##...", "...##...", "#...#...", ".##....#"));
     }
 
     private static Input hall(String... rows) {
@@ -70,5 +87,9 @@ public final class Tests implements TestSuite {
                     row.chars().allMatch(seat -> seat == '.' || seat == '#'),
                     "each seat is . or #, not as in " + row);
         }
+    }
+
+    static void known(String[] seats) {
+        require(seats.length <= 8, "What if there are 2,000 rows?");
     }
 }

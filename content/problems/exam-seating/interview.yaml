@@ -1,6 +1,6 @@
 clarifications:
   - question: How large is the room?
-    answer: There can be 2,000 rows, but a row has at most 8 seats.
+    answer: There are at most 8 rows of 8 seats. As a follow-up, there can be 2,000 rows.
     phrasings:
       - How many seats are in a row?
       - What are the dimensions of the grid?

@@ -45,9 +45,18 @@ public final class Tests implements TestSuite {
         suite.edge("a repeat begins right after two brackets close", "2[2[ab]]2[2[c]d]");
         suite.edge("as many letters as possible", "200000[k]");
         suite.edge("as many letters as possible, nested", "100[20[50[pq]]]");
+        suite.edge("the largest number of the constraints, nested", "300[a300[b]]");
+        suite.edge("forty deep, each once", "1[".repeat(40) + "a" + "]".repeat(40));
+        suite.edge("a number ends with an earlier number", "2[a]12[a]");
+        suite.edge("a number ends with a later number", "112[a]12[a]2[a]");
+        suite.edge("a number ends with a number, nested", "3[2[ab]c]13[2[ab]c]12[ab]");
+        suite.edge("all letters of the alphabet", "2[abcdefghijklmnopqrstuvwxyz]");
+        suite.edge("250 repeats side by side", "2[a]3[b]".repeat(125));
+        suite.edge("150 deep, each once", "1[a".repeat(150) + "]b".repeat(150));
         suite.random("short recordings", 40, r -> input(recording(r, 2, 3, 3)));
         suite.random("deeper recordings", 30, r -> input(recording(r, 4, 2, 3)));
         suite.random("large numbers", 15, r -> input(recording(r, 2, 2, 25)));
+        suite.random("similar numbers before the same letters", 30, Tests::similar);
         suite.scale("deep, each once", sizesUpTo(100_000), Tests::deep);
         suite.scale("side by side", sizesUpTo(100_000), Tests::sideBySide);
         suite.scale("nested ten deep, each twice", sizesUpTo(100_000), Tests::tenDeep);
@@ -55,6 +64,7 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "a deep part many times",
                 "100000[" + "1[".repeat(10_000) + "a" + "]".repeat(10_001));
+        suite.extreme("200,000 letters from small numbers", "250[200[3[a]b]]");
     }
 
     private static String recording(Rand r, int depth, int parts, int timesMax) {
@@ -97,6 +107,15 @@ public final class Tests implements TestSuite {
         return input(n / 10 + "[" + r.word(10, LETTERS) + "]");
     }
 
+    private static Input similar(Rand r) {
+        var text = new StringBuilder();
+        for (int left = r.between(3, 8); left > 0; left--) {
+            text.append(r.pick(1, 2, 10, 11, 12, 21, 22, 101, 112));
+            text.append(r.pick("[a]", "[a]", "[ab]", "[2[a]]", "[a]b"));
+        }
+        return input(text.toString());
+    }
+
     static void valid(String text) {
         require(
                 text.length() >= 1 && text.length() <= CHARACTERS_MAX,
@@ -133,5 +152,14 @@ public final class Tests implements TestSuite {
             require(letters <= LETTERS_MAX, "the answer has at most 200,000 letters");
         }
         require(number == 0 && numbers.isEmpty(), "each repeat is closed");
+    }
+
+    static void known(String text) {
+        require(text.length() <= 1_000, "What if the text is long and deeply nested?");
+        for (String number : text.split("\\D+")) {
+            require(
+                    number.isEmpty() || Integer.parseInt(number) <= 300,
+                    "What if a part is repeated 200,000 times?");
+        }
     }
 }

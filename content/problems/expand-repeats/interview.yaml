@@ -1,11 +1,11 @@
 clarifications:
   - question: How long can the result get?
-    answer: The text and the result have 1 to 200,000 characters each. Either one can be longer than the other.
+    answer: The result has 1 to 200,000 letters. The text has up to 1,000 characters, or 200,000 in the follow-up.
     phrasings:
       - How long can the text be?
       - Can it be empty?
   - question: How deep can repeats be nested?
-    answer: There's no limit besides the length of the text. Expect tens of thousands of levels.
+    answer: There's no limit besides the length of the text. In the follow-up, expect tens of thousands of levels.
     phrasings:
       - Is there a limit on the nesting?
       - Is recursion safe here?

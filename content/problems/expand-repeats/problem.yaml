@@ -6,4 +6,4 @@ aliases: [Decode String, LeetCode 394, nested brackets, recursion, decompress st
 signature: "expandRepeats(text: string) -> string"
 knownAs: decodeString
 checker: exact
-complexity: {time: n, space: n, n: characters of the text and of the answer}
+complexity: {time: n, space: n, usual: n^2, n: characters of the text and of the answer}

@@ -43,9 +43,25 @@ public final class Tests implements TestSuite {
                         row(10, 0, 1),
                         row(0, 0, 2),
                         row(6, 77, 1_000_000_007)));
+        suite.edge("a multiple of a prime modulus, the exponent one below it", query(14, 6, 7));
+        suite.edge(
+                "a composite modulus that passes Fermat's test",
+                queries(
+                        row(3, 560, 561),
+                        row(7, 1_728, 1_729),
+                        row(2, 340, 341),
+                        row(3, 340, 341)));
+        suite.edge(
+                "powers of two just reach the modulus",
+                queries(row(2, 29, 1 << 30), row(2, 30, 1 << 30), row(6, 1L << 59, 1 << 30)));
+        suite.edge(
+                "rows with the same digits",
+                queries(row(1, 23, 45), row(12, 3, 45), row(12, 34, 5), row(123, 4, 5)));
         suite.random("small numbers", 40, r -> rows(r, r.between(1, 6), 9, 9, 12));
         suite.random("large numbers", 20, r -> rows(r, 4, LARGEST, LARGEST, MODULUS_MAX));
         suite.random("powers of two and their neighbours", 20, Tests::nearPowersOfTwo);
+        suite.random("huge exponents, small moduli", 30, r -> rows(r, 10, 60, LARGEST, 60));
+        suite.random("rows that differ in one place", 20, Tests::similarRows);
         suite.scale(
                 "large numbers in all places",
                 Values.doubling(1_250, 5),
@@ -75,6 +91,17 @@ public final class Tests implements TestSuite {
     private static Input nearPowersOfTwo(Rand r) {
         long exponent = (1L << r.between(1, 59)) + r.between(-1, 1);
         return query(r.between(2, 99), exponent, r.between(MODULUS_MAX - 99, MODULUS_MAX));
+    }
+
+    private static Input similarRows(Rand r) {
+        long[][] rows = new long[12][];
+        rows[0] = r.longs(3, 2, 999);
+        for (int i = 1; i < rows.length; i++) {
+            rows[i] = rows[i - 1].clone();
+            int place = r.between(0, 2);
+            rows[i][place] += place == 2 || r.chance(0.5) ? 1 : 1L << 32;
+        }
+        return queries(rows);
     }
 
     static void valid(long[][] queries) {

@@ -14,6 +14,17 @@ public final class Tests implements TestSuite {
         suite.edge("a foreign letter in between", "abxba", "ab");
         suite.edge("counts above 127", "a".repeat(130) + "ba", "b" + "a".repeat(130));
         suite.edge("counts that differ by 256", "a".repeat(256), "b".repeat(256));
+        suite.edge(
+                "one later letter makes up for many earlier ones",
+                "a".repeat(300) + "c" + "b".repeat(300),
+                "b".repeat(300));
+        suite.edge(
+                "one earlier letter makes up for many later ones",
+                "z".repeat(300) + "x" + "y".repeat(300),
+                "y".repeat(300));
+        suite.edge(
+                "one other letter beside 64 times a", "a".repeat(64) + "b", "c" + "a".repeat(64));
+        suite.edge("equal products of character codes", "cxnl", "ln");
         suite.random(
                 "two letters",
                 40,
@@ -22,10 +33,24 @@ public final class Tests implements TestSuite {
                 "four letters",
                 30,
                 r -> input(r.word(r.between(10, 30), "abcz"), r.word(r.between(1, 4), "abcz")));
+        suite.random("all letters, almost anagrams", 30, Tests::nearMisses);
         suite.scale(
                 "long windows that often match",
                 sizesUpTo(100_000),
                 (r, n) -> input("abz".repeat(n / 3), "zab".repeat(n / 6)));
+        suite.extreme(
+                "counts that differ by 65,536", "b" + "a".repeat(65_536) + "c", "b".repeat(65_537));
+    }
+
+    /// Copies of p, some with one letter changed.
+    private static Input nearMisses(Rand r) {
+        String letters = "abcdefghijklmnopqrstuvwxyz";
+        String p = r.word(r.between(6, 40), letters);
+        var s = new StringBuilder(p.repeat(5));
+        for (int i = 0; i < 4; i++) {
+            s.setCharAt(r.between(0, s.length() - 1), letters.charAt(r.between(0, 25)));
+        }
+        return input(s.toString(), new StringBuilder(p).reverse().toString());
     }
 
     static void valid(String s, String p) {

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -36,17 +37,23 @@ public final class Tests implements TestSuite {
                         .call("findMedian")
                         .build());
         suite.edge("only additions", constructed().call("addNum", 3).call("addNum", 1).build());
+        suite.edge("the bounds of the constraints", medians(100_000, 99_999, -100_000, -100_000));
+        suite.extreme("the same number 33,000 times", oftenTheSame(33_000));
+        suite.extreme(
+                "the median jumps between both bounds",
+                medians(IntStream.range(0, 12_000).map(Tests::bound).toArray()));
         suite.random("small numbers", 40, r -> mixed(r, r.between(2, 20), 5));
         suite.random("larger numbers", 25, r -> mixed(r, r.between(10, 60), 1_000));
         suite.random("very large numbers", 10, r -> mixed(r, r.between(5, 40), NUM_MAX));
+        suite.random("the median drifts far and returns", 20, Tests::drifting);
         suite.scale(
                 "random numbers",
                 sizesUpTo(CALLS_MAX / 2),
-                (r, n) -> input(medians(r.ints(n / 2, -NUM_MAX, NUM_MAX))));
+                (r, n) -> input(medians(r.ints(n / 2, -100_000, 100_000))));
         suite.scale(
                 "ascending numbers",
                 sizesUpTo(CALLS_MAX / 2),
-                (r, n) -> input(medians(r.sortedInts(n / 2, -NUM_MAX, NUM_MAX))));
+                (r, n) -> input(medians(r.sortedInts(n / 2, -100_000, 100_000))));
     }
 
     /// Adds the numbers one by one and asks for the median after each.
@@ -70,6 +77,29 @@ public final class Tests implements TestSuite {
         return input(finder.call("findMedian").build());
     }
 
+    private static Calls oftenTheSame(int n) {
+        var finder = constructed().call("addNum", 1).call("addNum", 9);
+        for (int i = 0; i < n; i++) {
+            finder.call("addNum", 5);
+        }
+        return finder.call("findMedian").build();
+    }
+
+    /// The smallest and the largest number take the lead in turn.
+    private static int bound(int i) {
+        return (i + 1) % 4 < 2 ? -100_000 : 100_000;
+    }
+
+    private static Input drifting(Rand r) {
+        int n = r.between(10, 40);
+        int sign = r.pick(-1, 1);
+        int[] nums = r.ints(5 * n, -500, 500);
+        for (int i = n; i < nums.length; i++) {
+            nums[i] += sign * (i < 5 * n / 2 ? 1_000 : -1_000);
+        }
+        return input(medians(nums));
+    }
+
     static void valid(Calls finder) {
         int calls = finder.calls().size();
         require(
@@ -84,6 +114,14 @@ public final class Tests implements TestSuite {
                         Math.abs((long) call.intAt(0)) <= NUM_MAX,
                         "num is between -1,000,000,000 and 1,000,000,000, not " + call.intAt(0));
             }
+        }
+    }
+
+    static void known(Calls finder) {
+        for (Calls.Call call : finder.calls()) {
+            require(
+                    call.arguments().isEmpty() || Math.abs(call.intAt(0)) <= 100_000,
+                    "What if the numbers go up to a billion?");
         }
     }
 }

@@ -1,11 +1,14 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int LENGTH_MAX = 200_000;
     private static final int LEAST = Integer.MIN_VALUE;
     private static final int GREATEST = Integer.MAX_VALUE;
+    private static final int KNOWN_MAX = 5_000;
 
     @Override
     public void define(Suite suite) {
@@ -31,17 +34,23 @@ public final class Tests implements TestSuite {
                 ints(1_500_000_000, 2_000_000_000, -2_000_000_000, -1_500_000_000));
         suite.edge("the minimum is zero and in the middle", ints(5, 6, 0, 1, 2));
         suite.edge("only the largest numbers", ints(GREATEST, GREATEST - 1));
+        suite.edge("only 5,000", ints(KNOWN_MAX));
+        suite.edge("5,000 and -5,000", ints(0, KNOWN_MAX, -KNOWN_MAX));
         suite.random("short", 50, r -> rotated(r, r.between(1, 8), 20));
         suite.random("longer", 25, r -> rotated(r, r.between(10, 60), 100));
         suite.random("large numbers", 10, r -> rotated(r, r.between(2, 30), GREATEST));
+        suite.random("two clusters far apart", 30, Tests::clusters);
         suite.scale(
                 "rotated by half",
                 sizesUpTo(LENGTH_MAX),
                 (r, n) -> rotated(r.sortedDistinctInts(n, LEAST, GREATEST), n / 2));
         suite.scale(
                 "rotated by a third",
-                sizesUpTo(LENGTH_MAX),
-                (r, n) -> rotated(r.sortedDistinctInts(n, LEAST, GREATEST), n / 3));
+                sizesUpTo(2 * KNOWN_MAX),
+                (r, n) -> rotated(r.sortedDistinctInts(n, -KNOWN_MAX, KNOWN_MAX), n / 3));
+        suite.extreme("10,000 values, the minimum is last", consecutive(10_000, 9_999));
+        suite.extreme("thousands of values, the minimum is second", consecutive(4_097, 1));
+        suite.extreme("thousands of values, not rotated", consecutive(2_049, 0));
     }
 
     private static Input rotated(Rand r, int n, int bound) {
@@ -54,6 +63,17 @@ public final class Tests implements TestSuite {
             nums[(i + positions) % nums.length] = sorted[i];
         }
         return input(nums);
+    }
+
+    private static Input clusters(Rand r) {
+        int[] sorted = new int[r.between(10, 60)];
+        int low = r.between(1, sorted.length - 1);
+        Arrays.setAll(sorted, i -> i < low ? i - KNOWN_MAX : KNOWN_MAX + 1 - sorted.length + i);
+        return rotated(sorted, r.between(0, sorted.length - 1));
+    }
+
+    private static Input consecutive(int n, int positions) {
+        return rotated(IntStream.rangeClosed(KNOWN_MAX + 1 - n, KNOWN_MAX).toArray(), positions);
     }
 
     static void valid(int[] nums) {
@@ -69,5 +89,11 @@ public final class Tests implements TestSuite {
             }
         }
         require(drops == 1, "nums is a sorted array that was rotated");
+    }
+
+    static void known(int[] nums) {
+        require(
+                Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX),
+                "What if there are 200,000 values, and they can be any 32-bit integer?");
     }
 }

@@ -1,5 +1,7 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -7,6 +9,7 @@ public final class Tests implements TestSuite {
     private static final int TARGETS_MAX = 50_000;
     private static final int LEAST = Integer.MIN_VALUE;
     private static final int GREATEST = Integer.MAX_VALUE;
+    private static final int KNOWN_MAX = 1_000_000_000;
 
     @Override
     public void define(Suite suite) {
@@ -36,11 +39,16 @@ public final class Tests implements TestSuite {
                 "differences do not fit into 32 bits",
                 ints(-2_000_000_000, -1_500_000_000, 1_500_000_000, 2_000_000_000),
                 ints(2_000_000_000, -2_000_000_000, 1_000_000_000, -1_000_000_000));
+        suite.edge(
+                "neighbors of a billion",
+                ints(-KNOWN_MAX, 1 - KNOWN_MAX, KNOWN_MAX - 1, KNOWN_MAX),
+                ints(KNOWN_MAX, KNOWN_MAX - 1, KNOWN_MAX - 2, -KNOWN_MAX, 1 - KNOWN_MAX));
         suite.random("many equal numbers", 60, r -> index(r, r.between(0, 12), 3));
         suite.random("few equal numbers", 20, r -> index(r, r.between(20, 60), 50));
-        suite.random("large numbers", 10, r -> index(r, r.between(1, 40), GREATEST));
+        suite.random("large numbers", 10, r -> index(r, r.between(1, 40), KNOWN_MAX));
         suite.scale("random", sizesUpTo(200_000), (r, n) -> large(r, n, n / 8));
         suite.scale("all numbers are equal", sizesUpTo(200_000), (r, n) -> large(r, n, 0));
+        suite.extreme("consecutive numbers and one that is far larger", outlier(40_000));
     }
 
     private static Input index(Rand r, int n, int bound) {
@@ -58,6 +66,11 @@ public final class Tests implements TestSuite {
         return input(r.sortedInts(3 * n / 4, -bound, bound), r.ints(n / 4, -bound, bound));
     }
 
+    private static Input outlier(int n) {
+        int[] sorted = IntStream.rangeClosed(0, n).map(i -> i < n ? i : KNOWN_MAX).toArray();
+        return input(sorted, IntStream.range(n / 2, n).toArray());
+    }
+
     static void valid(int[] sorted, int[] targets) {
         require(
                 sorted.length <= NUMBERS_MAX,
@@ -70,5 +83,15 @@ public final class Tests implements TestSuite {
                     sorted[i - 1] <= sorted[i],
                     "sorted is in ascending order, but " + sorted[i] + " follows " + sorted[i - 1]);
         }
+    }
+
+    static void known(int[] sorted, int[] targets) {
+        require(
+                isWithinABillion(sorted) && isWithinABillion(targets),
+                "What if the values can be any 32-bit integer?");
+    }
+
+    private static boolean isWithinABillion(int[] values) {
+        return Arrays.stream(values).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX);
     }
 }

@@ -20,7 +20,7 @@ clarifications:
       - How big can it get?
       - What if there are no log lines?
   - question: Can a target be the largest 32-bit integer?
-    answer: Targets can be any signed 32-bit integer, including the smallest and the largest.
+    answer: All values and targets are between -1,000,000,000 and 1,000,000,000.
     phrasings:
       - How large are the values?
       - Is it safe to compute target + 1?

@@ -23,10 +23,23 @@ public final class Tests implements TestSuite {
         suite.edge("the cycle has one index", ints(2, 1, 3, 4, 4));
         suite.edge("the cycle has all indices but 0", ints(1, 2, 3, 4, 5, 1));
         suite.edge("a second cycle that index 0 never reaches", ints(3, 2, 1, 4, 3));
+        suite.edge(
+                "the same number 256 times",
+                IntStream.range(0, 257).map(i -> i == 0 ? 1 : 9).toArray());
         suite.random("few numbers", 60, r -> numbers(r, r.between(2, 8), 8));
         suite.random("exactly twice", 20, r -> numbers(r, r.between(10, 50), 2));
         suite.random("many times", 20, r -> numbers(r, r.between(10, 50), 50));
+        suite.random("a few times among many", 30, r -> numbers(r, r.between(65, 300), 4));
         suite.scale("a long path into a long cycle", sizesUpTo(LENGTH_MAX), Tests::longPath);
+        suite.extreme(
+                "the same number 65,536 times",
+                IntStream.range(0, 65_537).map(i -> i == 0 ? 1 : 9).toArray());
+        suite.extreme(
+                "a long ascending array, the largest number three times",
+                IntStream.rangeClosed(1, 70_000).map(i -> Math.min(i, 69_998)).toArray());
+        suite.extreme(
+                "the duplicate needs 18 bits",
+                IntStream.rangeClosed(1, (1 << 17) + 1).map(i -> Math.min(i, 1 << 17)).toArray());
     }
 
     /// One number appears 2 to `copiesMax` times, the others at most once.

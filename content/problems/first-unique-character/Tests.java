@@ -6,6 +6,7 @@ import onsite.tests.*;
 /// occur at all places, or not at all.
 public final class Tests implements TestSuite {
     private static final int LENGTH_MAX = 500_000;
+    private static final String LOWERCASE = "abcdefghijklmnopqrstuvwxyz";
     private static final String ALPHABET =
             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 
@@ -37,16 +38,24 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "counts that overflow 16 bits, then a unique character",
                 "a".repeat(65_537) + "b".repeat(65_537) + "c");
-        suite.random("few characters", 60, r -> input(r.word(r.between(1, 9), "abcA")));
+        suite.edge("every letter but z, twice", LOWERCASE + LOWERCASE.substring(0, 25));
+        suite.edge("every letter twice", LOWERCASE.repeat(2));
+        suite.edge("a letter 256 times, then a unique one", "a".repeat(256) + "b");
+        suite.edge("two unique letters, 250 and 260 places in", "a".repeat(250) + "zaaaaaaaaab");
+        suite.random("few characters", 60, r -> input(r.word(r.between(1, 9), "abcz")));
+        suite.random("more letters", 20, r -> input(r.word(r.between(15, 60), LOWERCASE)));
         suite.random(
                 "more characters",
-                20,
+                10,
                 r -> input(r.word(r.between(15, 40), "abcdefghijABCDE12345")));
-        suite.scale("none is unique", sizesUpTo(250_000), (r, n) -> input(r.word(n, ALPHABET)));
+        suite.scale("none is unique", sizesUpTo(250_000), (r, n) -> input(r.word(n, LOWERCASE)));
         suite.scale(
                 "the last is unique",
                 sizesUpTo(250_000),
                 (r, n) -> input(r.word(n - 1, "abcdefgh") + "x"));
+        suite.extreme(
+                "the longest text, and only its last letter is unique",
+                LOWERCASE.substring(0, 25).repeat(LENGTH_MAX / 25).substring(1) + "z");
     }
 
     static void valid(String text) {
@@ -56,5 +65,11 @@ public final class Tests implements TestSuite {
         require(
                 text.chars().allMatch(c -> ALPHABET.indexOf(c) >= 0),
                 "text has only letters a to z and A to Z and digits");
+    }
+
+    static void known(String text) {
+        require(
+                text.chars().allMatch(c -> c >= 'a' && c <= 'z'),
+                "What if there are uppercase letters and digits too?");
     }
 }

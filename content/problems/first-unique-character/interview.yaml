@@ -1,12 +1,12 @@
 clarifications:
   - question: Which characters can the string contain?
-    answer: "It has 1 to 500,000 characters: only letters and digits, so at most 62 different ones."
+    answer: It has 1 to 500,000 lowercase letters. As a follow-up, it may contain uppercase letters and digits too.
     phrasings:
       - Can it be empty?
       - How long can the text be?
       - Is it only lowercase letters?
   - question: Are uppercase and lowercase letters different characters?
-    answer: Treat them as different. b and B have nothing to do with each other.
+    answer: Start with lowercase letters only. In the follow-up, b and B are different characters.
     phrasings:
       - Is it case-sensitive?
       - Should I ignore case?

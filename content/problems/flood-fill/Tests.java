@@ -53,9 +53,17 @@ public final class Tests implements TestSuite {
         suite.edge("the extreme colors outside the area", rows(ints(1, 2, COLORS - 1, 0)), 0, 0, 3);
         suite.edge("the widest image", new int[2][SIDE_MAX], 0, 0, 1);
         suite.edge("the tallest image", new int[SIDE_MAX][2], 0, 0, 1);
+        suite.edge(
+                "colors with the same low bits",
+                rows(ints(257, 1, 32_769), ints(1, 1, 4_097)),
+                1,
+                1,
+                513);
+        suite.extreme("an upright corridor, from its far end", upright(251 * 251), 250, 250, 2);
         suite.random("small images", 60, r -> any(r, r.between(1, 5), r.between(1, 5), 2));
         suite.random("larger images", 20, r -> any(r, r.between(6, 12), r.between(6, 12), 2));
         suite.random("more colors", 20, r -> any(r, r.between(2, 6), r.between(2, 6), 3));
+        suite.random("ragged areas", 30, r -> ragged(r, r.between(12, 24), r.between(12, 24)));
         suite.scale("a winding corridor", sizes(), (r, n) -> input(corridor(n), 0, 0, 2));
         suite.scale("a single color", sizes(), (r, n) -> input(plain(n), 0, 0, 2));
     }
@@ -84,6 +92,28 @@ public final class Tests implements TestSuite {
             image[row][row % 4 == 1 ? image.length - 1 : 0] = 0;
         }
         return image;
+    }
+
+    private static int[][] upright(int pixels) {
+        int[][] corridor = corridor(pixels);
+        int[][] image = plain(pixels);
+        for (int row = 0; row < image.length; row++) {
+            for (int column = 0; column < image.length; column++) {
+                image[row][column] = corridor[column][row];
+            }
+        }
+        return image;
+    }
+
+    private static Input ragged(Rand r, int rows, int columns) {
+        int[][] image = new int[rows][columns];
+        for (int[] row : image) {
+            Arrays.setAll(row, column -> r.chance(0.65) ? 1 : r.between(2, 3));
+        }
+        int sr = r.between(0, rows - 1);
+        int sc = r.between(0, columns - 1);
+        image[sr][sc] = 1;
+        return input(image, sr, sc, r.pick(0, 2));
     }
 
     static void valid(int[][] image, int sr, int sc, int color) {

@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 /// There's at most one possible start, so generators try again until that's true.
@@ -46,8 +47,17 @@ public final class Tests implements TestSuite {
         suite.random("small circles", 50, r -> circle(r, r.between(1, 6), 5));
         suite.random("larger circles", 20, r -> circle(r, r.between(7, 20), 20));
         suite.random("exactly enough gas", 20, r -> exactlyEnough(r, r.between(2, 10)));
+        suite.random(
+                "exactly enough gas on a larger circle",
+                30,
+                r -> exactlyEnough(r, r.between(25, 60)));
         suite.scale("one gallon is missing at the end", sizesUpTo(STATIONS_MAX), Tests::missing);
         suite.scale("start at the last station", sizesUpTo(STATIONS_MAX), Tests::late);
+        suite.extreme("half of the circle only costs, the other half only gives", halves(80_000));
+        suite.extreme(
+                "no gas and almost no cost",
+                new int[70_000],
+                IntStream.range(0, 70_000).map(i -> i / 69_999).toArray());
     }
 
     private static Input circle(Rand r, int n, int gallonsMax) {
@@ -97,6 +107,14 @@ public final class Tests implements TestSuite {
             cost[i + 1]++;
         }
         return cost;
+    }
+
+    private static Input halves(int n) {
+        int[] gas = new int[n];
+        int[] cost = new int[n];
+        Arrays.fill(cost, 0, n / 2, GALLONS_MAX - 1);
+        Arrays.fill(gas, n / 2, n, GALLONS_MAX - 1);
+        return input(gas, cost);
     }
 
     static void valid(int[] gas, int[] cost) {

@@ -38,16 +38,21 @@ public final class Tests implements TestSuite {
         int[][] split = new int[299][];
         Arrays.setAll(split, i -> i == 296 ? ints(299, 297) : ints(i, i + 1));
         suite.edge("a chain and a separate cycle of nodes with large numbers", 300, split);
+        suite.edge("the edges 1-112 and 11-12 have the same digits", sameDigits());
         suite.random("small trees", 30, r -> tree(r, r.between(2, 8)));
         suite.random("one edge moved", 40, r -> graph(r, r.between(3, 7), 0));
         suite.random("one extra edge", 15, r -> graph(r, r.between(4, 8), 1));
         suite.random("one edge fewer", 15, r -> graph(r, r.between(3, 8), -1));
         suite.random("larger trees", 15, r -> tree(r, r.between(15, 50)));
+        suite.random("a larger tree with one edge moved", 40, r -> moved(r, r.between(8, 40)));
+        suite.random("a ring and a separate chain", 15, r -> ringAndChain(r, r.between(8, 40)));
         suite.scale("a chain", sizesUpTo(50_000), (r, n) -> input(n, Shapes.chain(n)));
         // Union-find that doesn't shorten paths takes n²/2 steps for a star, and that's good
         // enough.
         suite.scale("a star", sizesUpTo(5_000), (r, n) -> input(n, Shapes.star(n)));
         suite.scale("a random tree", sizesUpTo(50_000), Tests::tree);
+        suite.extreme("100,000 nodes and a single edge", NODES_MAX, rows(ints(0, NODES_MAX - 1)));
+        suite.extreme("a flat tree of 66,000 nodes", flat());
     }
 
     private static Input tree(Rand r, int n) {
@@ -57,6 +62,42 @@ public final class Tests implements TestSuite {
     /// A random graph with n - 1 edges, give or take a few.
     private static Input graph(Rand r, int n, int more) {
         return input(n, r.edges(n, n - 1 + more));
+    }
+
+    private static Input sameDigits() {
+        int[][] edges = Shapes.chain(113);
+        edges[111] = ints(1, 112);
+        return input(113, edges);
+    }
+
+    /// For the edges 0-48,000 and 65,075-65,296, a · n + b is the same in 32 bits.
+    private static Input flat() {
+        int n = 66_000;
+        int[][] edges = new int[n - 1][];
+        for (int node = 1; node < n; node++) {
+            int parent = node < 1_000 ? node / 2 : node % 1_000;
+            edges[n - 1 - node] = ints(node == 65_296 ? 65_075 : parent, node);
+        }
+        return input(n, edges);
+    }
+
+    private static Input moved(Rand r, int n) {
+        int[][] edges = r.treeEdges(n);
+        int[] edge = r.distinctInts(2, 0, n - 1);
+        int[] reversed = ints(edge[1], edge[0]);
+        if (Arrays.stream(edges)
+                .noneMatch(old -> Arrays.equals(old, edge) || Arrays.equals(old, reversed))) {
+            edges[r.between(0, n - 2)] = edge;
+        }
+        return input(n, edges);
+    }
+
+    /// There are n - 1 edges, and every node has one.
+    private static Input ringAndChain(Rand r, int n) {
+        int[][] edges = Shapes.chain(n);
+        int last = r.between(2, n - 3);
+        edges[last] = ints(last, 0);
+        return input(n, r.renamed(edges, n));
     }
 
     static void valid(int n, int[][] edges) {

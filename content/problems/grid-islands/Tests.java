@@ -43,12 +43,19 @@ public final class Tests implements TestSuite {
                 "larger grids",
                 20,
                 r -> input((Object) any(r, r.between(8, 15), r.between(8, 15), 0.55)));
+        suite.random(
+                "thin winding islands",
+                20,
+                r -> input((Object) any(r, r.between(12, 16), r.between(12, 16), 0.62)));
         suite.scale("a winding corridor", sides(), (r, n) -> input((Object) corridor(n)));
         suite.scale(
                 "one island fills the grid",
                 sides(),
                 (r, n) -> input((Object) any(r, side(n), side(n), 1)));
         suite.scale("half full", sides(), (r, n) -> input((Object) any(r, side(n), side(n), 0.5)));
+        suite.extreme("rings inside each other", (Object) rings(61));
+        suite.extreme("the largest chessboard", (Object) chessboard(SIDE_MAX, 250));
+        suite.extreme("long teeth that meet only at the bottom", (Object) comb(60, SIDE_MAX));
     }
 
     private static String[] grid(String... rows) {
@@ -91,6 +98,31 @@ public final class Tests implements TestSuite {
                         default -> "#".repeat(side);
                     };
         }
+        return grid;
+    }
+
+    private static String[] rings(int side) {
+        String[] grid = new String[side];
+        for (int row = 0; row < side; row++) {
+            var cells = new StringBuilder();
+            for (int column = 0; column < side; column++) {
+                int ring = Math.max(Math.abs(row - side / 2), Math.abs(column - side / 2));
+                cells.append(ring % 2 == 0 ? '#' : '.');
+            }
+            grid[row] = cells.toString();
+        }
+        return grid;
+    }
+
+    private static String[] chessboard(int rows, int columns) {
+        String[] grid = new String[rows];
+        Arrays.setAll(grid, row -> (row % 2 == 0 ? "#." : ".#").repeat(columns / 2));
+        return grid;
+    }
+
+    private static String[] comb(int rows, int columns) {
+        String[] grid = new String[rows];
+        Arrays.setAll(grid, row -> (row < rows - 1 ? "#." : "##").repeat(columns / 2));
         return grid;
     }
 

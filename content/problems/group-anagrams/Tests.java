@@ -1,6 +1,11 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import onsite.tests.*;
 
 /// Random words are short and have two or three letters, so that groups of all sizes occur.
@@ -61,10 +66,20 @@ public final class Tests implements TestSuite {
         words(suite, "two pairs of two letters", "bd", "ce", "db", "ec");
         words(suite, "one Java hash code for letters in order", "afjkllnuvwzz", "fffimnorrxyz");
         words(suite, "one of two letters, in every length", runs());
+        words(
+                suite,
+                "equal sums of letters, squares, and cubes",
+                "adfgjkmp",
+                "bcehilno",
+                "pmkjgfda");
+        words(suite, "equal lengths, with counts that carry over", carries());
         suite.random("two letters", 60, r -> input((Object) r.words(r.between(1, 12), 0, 4, "ab")));
         suite.random(
                 "three letters", 20, r -> input((Object) r.words(r.between(20, 50), 1, 4, "abc")));
+        suite.random("long words that differ in one letter", 30, Tests::almostEqual);
         suite.scale("few words belong together", sizesUpTo(25_000), Tests::many);
+        suite.extreme("every choice of three letters", (Object) triples());
+        suite.extreme("the same word 70,000 times", (Object) "a ".repeat(70_000).split(" "));
     }
 
     private static void words(Suite suite, String reason, String... words) {
@@ -96,6 +111,29 @@ public final class Tests implements TestSuite {
         return words;
     }
 
+    /// Pairs of equal length whose counts make the same number in some base.
+    private static String[] carries() {
+        return IntStream.range(2, LENGTH_MAX)
+                .boxed()
+                .flatMap(n -> Stream.of("a".repeat(n) + "c", "b".repeat(n + 1)))
+                .toArray(String[]::new);
+    }
+
+    private static Input almostEqual(Rand r) {
+        String common = r.word(r.between(15, LENGTH_MAX - 1), r.pick("ab", "xyz", ALPHABET));
+        String[] words = new String[10];
+        Arrays.setAll(words, i -> shuffled(r, common + r.word(1, "abmyz")));
+        return input((Object) words);
+    }
+
+    private static String[] triples() {
+        return IntStream.range(0, 26 * 26 * 26)
+                .mapToObj(i -> ints('a' + i / 676, 'a' + i / 26 % 26, 'a' + i % 26))
+                .filter(letters -> letters[0] <= letters[1] && letters[1] <= letters[2])
+                .map(letters -> new String(letters, 0, 3))
+                .toArray(String[]::new);
+    }
+
     static void valid(String[] words) {
         require(
                 words.length >= 1 && words.length <= WORDS_MAX,
@@ -112,5 +150,25 @@ public final class Tests implements TestSuite {
         require(
                 letters <= LETTERS_MAX,
                 "all words together have at most 500,000 letters, not " + letters);
+    }
+
+    static void check(String[] words, List<List<String>> expected, List<List<String>> actual) {
+        Set<List<String>> missing = new HashSet<>();
+        for (List<String> group : expected) {
+            missing.add(sorted(group));
+        }
+        Set<List<String>> seen = new HashSet<>();
+        for (List<String> group : actual) {
+            List<String> sorted = sorted(group);
+            require(seen.add(sorted), "the answer contains the group " + sorted + " twice");
+            require(missing.remove(sorted), group + " isn't a complete group of anagrams");
+        }
+        for (List<String> group : expected) {
+            require(!missing.contains(sorted(group)), "the group " + group + " is missing");
+        }
+    }
+
+    private static List<String> sorted(List<String> group) {
+        return group.stream().sorted().toList();
     }
 }

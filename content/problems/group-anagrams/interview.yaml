@@ -40,4 +40,4 @@ followUps:
 signals:
   - States what makes a good key before choosing one.
   - Compares sorting with counting, depending on the length of the words.
-  - Keeps the order and the duplicates within a group.
+  - Keeps the duplicates within a group.

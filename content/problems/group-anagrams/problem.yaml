@@ -4,6 +4,6 @@ category: hash-tables
 topics: [strings, hash-map, sorting]
 aliases: [LeetCode 49, sorted key]
 signature: "groupAnagrams(words: string[]) -> list<list<string>>"
-checker: unordered
+checker: any-valid
 complexity: {time: n, space: n, n: letters in all words}
 limits: {python_skips: 0}

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.stream.LongStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -30,6 +31,12 @@ public final class Tests implements TestSuite {
         suite.edge("only the first words differ", longs(6, 9, 9), longs(1, 9, 9));
         suite.edge("only the last words differ", longs(9, 9, 6), longs(9, 9, 1));
         suite.edge("the same words in another order", longs(1, 2, 4), longs(4, 1, 2));
+        suite.edge(
+                "large words that differ in the lowest bit", longs(GREATEST), longs(GREATEST - 1));
+        suite.edge(
+                "all bits of 1,024 words differ",
+                LongStream.generate(() -> -1).limit(1_024).toArray(),
+                new long[1_024]);
         suite.random("small words", 30, r -> bitmaps(r, r.between(1, 6), 3));
         suite.random("one word", 30, r -> bitmaps(r, 1, 63));
         suite.random("more words", 20, r -> bitmaps(r, r.between(5, 40), 63));

@@ -16,9 +16,23 @@ public final class Tests implements TestSuite {
         suite.edge("too many copies", ints(1, 2, 2, 2), 2);
         suite.edge("the first card is inside a run", ints(2, 3, 1, 4), 2);
         suite.edge("the smallest and largest numbers", ints(1_000_000_000, 0, 999_999_999, 1), 2);
+        suite.edge("a gap of 65,536 in a run", ints(1, 2, 65_539), 3);
+        suite.edge(
+                "two runs of the largest numbers",
+                IntStream.rangeClosed(999_999_995, 1_000_000_000).toArray(),
+                3);
+        suite.extreme(
+                "65,536 equal cards and one run",
+                IntStream.range(0, 65_538).map(i -> Math.max(0, i - 65_535)).toArray(),
+                2);
+        suite.extreme(
+                "the same run 50,000 times",
+                IntStream.range(0, 100_000).map(i -> i % 2).toArray(),
+                2);
         suite.random("runs", 40, r -> runs(r, r.between(1, 5), r.between(1, 4), 6, false));
         suite.random(
                 "one card is changed", 50, r -> runs(r, r.between(1, 5), r.between(2, 4), 6, true));
+        suite.random("two cards change, the sum stays", 60, Tests::sameSum);
         suite.scale("short runs", sizesUpTo(100_000), (r, n) -> runs(r, n / 2, 2, 900_000, false));
         suite.scale("two long runs", sizesUpTo(100_000), (r, n) -> runs(r, 2, n / 2, n / 4, false));
     }
@@ -32,6 +46,20 @@ public final class Tests implements TestSuite {
         if (changed) {
             hand[0] = r.between(0, firstMax + size);
         }
+        return input(hand, size);
+    }
+
+    /// Often the remainders modulo the size of a run stay, too.
+    private static Input sameSum(Rand r) {
+        int size = r.between(2, 5);
+        int[] hand =
+                Arrays.stream(r.ints(r.between(2, 4), 5, 10))
+                        .flatMap(first -> IntStream.range(first, first + size))
+                        .toArray();
+        r.shuffle(hand);
+        int step = r.pick(1, size);
+        hand[0] += step;
+        hand[1] -= step;
         return input(hand, size);
     }
 

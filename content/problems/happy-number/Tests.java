@@ -23,6 +23,8 @@ public final class Tests implements TestSuite {
         suite.edge("a happy number passes through 7", 1_112);
         suite.random("small numbers", 40, r -> input(r.between(1, 100)));
         suite.random("any number", 40, r -> input(r.between(1, Integer.MAX_VALUE)));
+        suite.random("nine large digits", 40, r -> input(Integer.parseInt(r.word(9, "678999"))));
+        suite.random("three digits", 40, r -> input(r.between(100, 999)));
         suite.scale("numbers with n digits", doubling(1, 4), Tests::withDigits);
     }
 

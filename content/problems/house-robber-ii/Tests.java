@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -26,10 +27,25 @@ public final class Tests implements TestSuite {
         suite.edge("descending", ints(6, 5, 4, 3, 2, 1));
         suite.random("small values", 60, r -> input(r.ints(r.between(1, 10), 0, 6)));
         suite.random("any values", 30, r -> input(r.ints(r.between(5, 16), 0, VALUE_MAX)));
+        suite.random(
+                "almost equal values", 40, r -> input(r.ints(r.between(7, 15), 995, VALUE_MAX)));
         suite.scale(
                 "many houses",
                 doubling(HOUSES_MAX / 16, 5),
                 (r, n) -> input(r.ints(n, 0, VALUE_MAX)));
+        suite.extreme("a hundred houses without money", new int[100]);
+        suite.extreme(
+                "1,001 houses with the most money",
+                Rand.seeded(1).ints(1_001, VALUE_MAX, VALUE_MAX));
+        suite.extreme(
+                "1,001 houses with almost the most money",
+                Rand.seeded(2).ints(1_001, 998, VALUE_MAX));
+        suite.extreme("the last of 202 houses decides about all others", decidedLate(202));
+    }
+
+    /// The houses at even indices are slightly better, until the last house outweighs that.
+    private static int[] decidedLate(int n) {
+        return IntStream.range(0, n).map(i -> i == n - 1 ? 700 : 501 - i % 2).toArray();
     }
 
     static void valid(int[] nums) {

@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -36,14 +37,26 @@ public final class Tests implements TestSuite {
         suite.edge("before all of three windows", windows("3-4 5-6 8-9", "1-2"));
         suite.edge("the whole range of time", windows("0-1 999999999-1000000000", "0-1000000000"));
         suite.edge("the last minute", windows("0-1", "999999999-1000000000"));
+        suite.edge("a new window without length, in a gap", windows("1-5 8-9", "6-6"));
+        suite.edge("a new window without length, at an end", windows("1-5 8-9", "5-5"));
+        suite.edge("old windows without length", windows("0-0 2-2 5-5 6-6", "2-5"));
+        suite.edge("up to minute 100,000", windows("0-1 99999-100000", "100000-100000"));
+        suite.edge(
+                "from minute 0 to minute 100,000",
+                windows("0-0 65535-65536 100000-100000", "0-100000"));
         suite.random("short lists", 60, r -> list(r, r.between(0, 5), 3, 12));
         suite.random("longer lists", 20, r -> list(r, r.between(10, 40), 5, 60));
+        suite.random("many windows without length", 40, Tests::crowded);
         suite.scale("half of the list is covered", sizesUpTo(25_000), Tests::halfCovered);
         suite.scale("all of the list is covered", sizesUpTo(25_000), Tests::allCovered);
         suite.scale(
                 "before all others",
                 sizesUpTo(25_000),
                 (r, n) -> input(everyThreeMinutes(n), ints(0, 1)));
+        suite.extreme(
+                "40,000 windows without length, most of them covered",
+                IntStream.range(0, 40_000).mapToObj(i -> ints(i, i)).toArray(int[][]::new),
+                ints(2, 39_997));
     }
 
     /// Windows written `start-end`, with a space between them, and the one that is added.
@@ -88,6 +101,18 @@ public final class Tests implements TestSuite {
         return list;
     }
 
+    /// Windows that follow each other closely, at the start or near the end of the range.
+    private static Input crowded(Rand r) {
+        int[][] list = new int[r.between(6, 30)][];
+        int time = r.pick(0, 99_850);
+        for (int i = 0; i < list.length; i++) {
+            list[i] = ints(time, time + r.pick(0, 0, 1, 2));
+            time = list[i][1] + r.between(1, 2);
+        }
+        int start = r.between(list[0][0], time);
+        return input(list, ints(start, start + r.pick(0, 1, 2, 9, 25)));
+    }
+
     static void valid(int[][] windows, int[] added) {
         require(
                 windows.length <= WINDOWS_MAX,
@@ -108,6 +133,13 @@ public final class Tests implements TestSuite {
         require(
                 0 <= window[0] && window[1] <= MINUTE_MAX,
                 "starts and ends lie between 0 and 1,000,000,000, not as in " + shown);
-        require(window[0] < window[1], "each window starts before it ends, not as " + shown);
+        require(window[0] <= window[1], "no window ends before it starts, unlike " + shown);
+    }
+
+    static void known(int[][] windows, int[] added) {
+        require(
+                added[1] <= 100_000
+                        && Arrays.stream(windows).allMatch(window -> window[1] <= 100_000),
+                "What if the times go up to a billion?");
     }
 }

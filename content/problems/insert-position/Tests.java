@@ -31,6 +31,10 @@ public final class Tests implements TestSuite {
                 "differences do not fit into 32 bits",
                 ints(-2_000_000_000, -1_500_000_000, 1_500_000_000, 2_000_000_000),
                 ints(2_000_000_000, -2_000_000_000, 1_000_000_000, -1_000_000_000));
+        suite.edge(
+                "large numbers that are close together",
+                ints(GREATEST - 5, GREATEST - 3, GREATEST - 3, GREATEST - 1),
+                ints(GREATEST, GREATEST - 1, GREATEST - 2, GREATEST - 3, GREATEST - 4));
         suite.random("many equal numbers", 25, r -> index(r, r.between(0, 12), 6));
         suite.random("few equal numbers", 15, r -> index(r, r.between(20, 60), 100));
         suite.random("large numbers", 10, r -> index(r, r.between(1, 40), GREATEST));
@@ -38,6 +42,7 @@ public final class Tests implements TestSuite {
                 "as many targets as numbers",
                 doubling(LENGTH_MAX / 8, 5),
                 (r, n) -> large(r, n / 2));
+        suite.extreme("one number is far above all others", outlier(36_000));
     }
 
     /// Half of the numbers are equal, and so is every fourth target.
@@ -60,6 +65,13 @@ public final class Tests implements TestSuite {
             }
         }
         return input(sorted, targets);
+    }
+
+    /// A guess from the values at both ends of a range is always far off.
+    private static Input outlier(int n) {
+        int[] sorted = new int[n];
+        Arrays.setAll(sorted, i -> i < n - 1 ? i : GREATEST);
+        return input(sorted, Rand.seeded(1).ints(n, n / 2, n));
     }
 
     static void valid(int[] sorted, int[] targets) {

@@ -1,10 +1,11 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.LongStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
-    private static final int VALUES_MAX = 50_000;
+    private static final int VALUES_MAX = 200_000;
     private static final long ROOT_MAX = 3_037_000_499L;
 
     @Override
@@ -30,9 +31,22 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "several of the largest values",
                 longs(Long.MAX_VALUE, Long.MAX_VALUE - 1, Long.MAX_VALUE - 2, Long.MAX_VALUE - 3));
+        suite.edge("around the square of 4,097, beyond 24 bits", around(4_097));
+        suite.edge("around the square of 32,768", around(32_768));
         suite.random("small", 40, r -> input(r.longs(r.between(1, 20), 0, 200)));
         suite.random("middling", 20, r -> input(r.longs(r.between(1, 20), 0, 10_000_000)));
         suite.random("near squares", 30, r -> nearSquares(r, r.between(1, 20), 3_000));
+        suite.random("near squares in 32 bits", 20, r -> nearSquares(r, r.between(1, 20), 46_340));
+        suite.scale(
+                "large 32-bit values",
+                sizesUpTo(10_000),
+                (r, n) -> input(r.longs(n, 2_000_000_000, Integer.MAX_VALUE)));
+        suite.extreme(
+                "many of the largest 32-bit values",
+                LongStream.range(0, VALUES_MAX).map(i -> Integer.MAX_VALUE - 1_000 * i).toArray());
+        suite.extreme(
+                "around every square up to that of 1,100",
+                LongStream.rangeClosed(1, 1_100).flatMap(i -> Arrays.stream(around(i))).toArray());
         suite.scale("large", sizesUpTo(10_000), Tests::large);
         suite.scale("near squares of all sizes", sizesUpTo(10_000), Tests::nearLargeSquares);
     }
@@ -69,9 +83,15 @@ public final class Tests implements TestSuite {
     static void valid(long[] values) {
         require(
                 values.length >= 1 && values.length <= VALUES_MAX,
-                "values has 1 to 50,000 numbers, not " + values.length);
+                "values has 1 to 200,000 numbers, not " + values.length);
         for (long value : values) {
             require(value >= 0, "values has numbers from 0 to 2^63 - 1, not " + value);
         }
+    }
+
+    static void known(long[] values) {
+        require(
+                Arrays.stream(values).allMatch(value -> value <= Integer.MAX_VALUE),
+                "What if the values have 64 bits?");
     }
 }

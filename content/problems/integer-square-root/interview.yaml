@@ -1,11 +1,11 @@
 clarifications:
   - question: Can I use the floating-point square root?
-    answer: You can, as long as you make the result exact. A double has 53 significant bits, but the values have up to 63.
+    answer: You can, as long as you make the result exact. A double has 53 significant bits, but the values of the follow-up have up to 63.
     phrasings:
       - Is Math.sqrt allowed?
       - May I start from the double result?
   - question: How large can the values get?
-    answer: They go from 0 to 2⁶³ - 1. The square root of 0 is 0.
+    answer: They go from 0 to 2³¹ - 1, and to 2⁶³ - 1 in the follow-up. The square root of 0 is 0.
     phrasings:
       - Can a value be 0?
       - Are there negative numbers?

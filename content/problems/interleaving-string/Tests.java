@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.List;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -34,10 +35,13 @@ public final class Tests implements TestSuite {
         suite.random("interleaved", 50, r -> interleaved(r, "ab"));
         suite.random("interleaved, three letters", 30, r -> interleaved(r, "abc"));
         suite.random("any letters", 30, Tests::any);
-        suite.scale("the last letter differs", doubling(62, 5), (r, n) -> equal(n, true));
+        suite.scale(
+                "the last letter differs",
+                ints(25, 50, 100, 248, 496, 992),
+                (r, n) -> equal(n, true));
         suite.scale(
                 "the first letter differs",
-                ints(62, 124, 248, 496, LENGTH_MAX),
+                ints(25, 50, 100, 248, 496, LENGTH_MAX),
                 (r, n) -> equal(n, false));
         suite.extreme(
                 "a huge number of interleavings", "a".repeat(34), "a".repeat(34), "a".repeat(68));
@@ -46,6 +50,25 @@ public final class Tests implements TestSuite {
                 "a".repeat(40) + "b",
                 "a".repeat(40) + "c",
                 "a".repeat(60) + "cb" + "a".repeat(20));
+        suite.extreme("only the 100th letter shows that second starts", lateDifference(true));
+        suite.extreme("only the 100th letter shows that first starts", lateDifference(false));
+        suite.extreme(
+                "the same first letter, then all of second",
+                "a" + "b".repeat(99),
+                "a" + "c".repeat(99),
+                "a" + "c".repeat(99) + "a" + "b".repeat(99));
+        suite.extreme(
+                "the same first letter, then all of first",
+                "a" + "b".repeat(99),
+                "a" + "c".repeat(99),
+                "a" + "b".repeat(99) + "a" + "c".repeat(99));
+        suite.extreme("long strings of mostly one letter", mostlyOne(Rand.seeded(1), 100));
+        suite.extreme("shorter strings of mostly one letter", mostlyOne(Rand.seeded(2), 40));
+        suite.extreme(
+                "both are subsequences and the counts agree, but the middle doesn't fit",
+                "a".repeat(30) + "bc" + "a".repeat(30),
+                "a".repeat(30) + "bc" + "a".repeat(30),
+                "a".repeat(60) + "bccb" + "a".repeat(60));
     }
 
     /// In one of three, two neighbors are swapped, which makes most of them impossible.
@@ -78,6 +101,25 @@ public final class Tests implements TestSuite {
         return input("a".repeat(n), "a".repeat(n), last ? run + "b" : "b" + run);
     }
 
+    /// Two strings of 100 letters that differ only in the last, one after the other.
+    private static Input lateDifference(boolean secondStarts) {
+        String first = "a".repeat(99) + "b";
+        String second = "a".repeat(99) + "c";
+        return input(first, second, secondStarts ? second + first : first + second);
+    }
+
+    /// Each letter of merged goes to one of the strings, in long runs.
+    private static Input mostlyOne(Rand r, int n) {
+        String merged = r.word(2 * n, "aaaaab");
+        var parts = List.of(new StringBuilder(), new StringBuilder());
+        int side = 1;
+        for (char letter : merged.toCharArray()) {
+            side = r.chance(0.1) ? 1 - side : side;
+            parts.get(parts.get(side).length() < n ? side : 1 - side).append(letter);
+        }
+        return input(parts.get(0).toString(), parts.get(1).toString(), merged);
+    }
+
     static void valid(String first, String second, String merged) {
         requireWord(first, "first", LENGTH_MAX);
         requireWord(second, "second", LENGTH_MAX);
@@ -91,5 +133,11 @@ public final class Tests implements TestSuite {
         require(
                 word.chars().allMatch(c -> c >= 'a' && c <= 'z'),
                 name + " has only lowercase letters from a to z");
+    }
+
+    static void known(String first, String second, String merged) {
+        require(
+                first.length() <= 100 && second.length() <= 100 && merged.length() <= 200,
+                "What if the strings are ten times as long?");
     }
 }

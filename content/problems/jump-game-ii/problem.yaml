@@ -5,4 +5,4 @@ topics: [arrays, greedy]
 aliases: [LeetCode 45, jump game 2, minimum jumps, fewest jumps]
 signature: "jump(nums: int[]) -> int"
 checker: exact
-complexity: {time: n, space: "1"}
+complexity: {time: n, space: "1", usual: n^2}

@@ -28,12 +28,20 @@ public final class Tests implements TestSuite {
         suite.edge("one long jump reaches the last index", longJump(100, 101));
         suite.edge("one long jump is a step too short", longJump(99, 101));
         suite.edge("a long jump clears the last zeros", longJump(1_000, 999));
+        suite.edge("a jump of 32,768", longJump(32_768, 3));
+        suite.edge("a jump of 65,536", longJump(65_536, 3));
+        suite.extreme("one jump over 9,999 indices", longJump(9_999, 10_000));
         suite.random("short jumps", 60, r -> input(r.ints(r.between(1, 10), 0, 2)));
         suite.random("longer jumps", 30, r -> input(r.ints(r.between(5, 15), 0, 3)));
         suite.random("many zeros", 20, Tests::manyZeros);
+        suite.random("jumps that barely connect", 40, r -> barely(r, r.between(20, 200)));
         suite.scale("no dead ends", sizesUpTo(LENGTH_MAX), (r, n) -> input(r.ints(n, 1, 5)));
-        suite.scale("a dead end before the last index", sizesUpTo(LENGTH_MAX), Tests::deadEnd);
+        suite.scale(
+                "a dead end before the last index",
+                ints(312, 625, 1_250, 2_500, 25_000, LENGTH_MAX),
+                Tests::deadEnd);
         suite.extreme("one jump over all other indices", longJump(LENGTH_MAX - 1, LENGTH_MAX));
+        suite.extreme("10,000 indices, only the last jump is too short", lastJumpShort());
     }
 
     /// All other values are 0.
@@ -58,10 +66,38 @@ public final class Tests implements TestSuite {
         return input(nums);
     }
 
+    /// One chain of jumps leads to the end, and all others fall short. Half of the time, one of its
+    /// jumps is shortened.
+    private static Input barely(Rand r, int n) {
+        int[] nums = new int[n];
+        int from = 0;
+        int shortened = r.chance(0.5) ? r.between(0, n - 2) : -1;
+        while (from < n - 1) {
+            int to = Math.min(n - 1, from + r.between(1, 30));
+            for (int i = from + 1; i < to; i++) {
+                nums[i] = r.chance(0.8) ? 0 : r.between(0, to - i - 1);
+            }
+            nums[from] = to - from - (from <= shortened && shortened < to ? 1 : 0);
+            from = to;
+        }
+        return input(nums);
+    }
+
+    private static int[] lastJumpShort() {
+        int[] nums = new int[10_000];
+        Arrays.setAll(nums, i -> i % 99 == 0 ? 99 : 0);
+        nums[9_900]--;
+        return nums;
+    }
+
     static void valid(int[] nums) {
         require(
                 nums.length >= 1 && nums.length <= LENGTH_MAX,
                 "nums has 1 to 100,000 numbers, not " + nums.length);
         requireAll(nums, 0, JUMP_MAX, "nums");
+    }
+
+    static void known(int[] nums) {
+        require(nums.length <= 10_000, "What if there are 100,000 elements?");
     }
 }

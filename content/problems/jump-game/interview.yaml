@@ -10,7 +10,7 @@ clarifications:
       - Is there a minimum value?
       - What range do the values have?
   - question: How large can the array get?
-    answer: There are 1 to 100,000 values, so trying all jumps from every index is too slow.
+    answer: There are 1 to 10,000 values.
     phrasings:
       - Can it be empty?
       - How many elements are there?

@@ -5,4 +5,4 @@ topics: [arrays, dynamic-programming, greedy]
 aliases: [LeetCode 55, can jump, reach the last index, dp]
 signature: "canJump(nums: int[]) -> boolean"
 checker: exact
-complexity: {time: n, space: "1", n: length of nums}
+complexity: {time: n, space: "1", usual: n^2, n: length of nums}

@@ -2,6 +2,7 @@ import static onsite.tests.Values.*;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -39,10 +40,23 @@ public final class Tests implements TestSuite {
                 "far away and almost equally far",
                 rows(ints(COORDINATE_MAX, 1), ints(COORDINATE_MAX, 0), ints(-COORDINATE_MAX, 1)),
                 1);
+        suite.edge(
+                "points with the same digits", rows(ints(1, 112), ints(11, 12), ints(111, 2)), 2);
         suite.random("close together", 60, r -> points(r, r.between(1, 12), 4, 2));
         suite.random("far apart", 30, r -> points(r, r.between(5, 40), COORDINATE_MAX, 3));
+        suite.random("far away, on almost the same circle", 40, Tests::nearCorners);
+        suite.random(
+                "half or all of the points",
+                20,
+                r -> points(r, r.between(20, 80), 9, r.between(1, 2)));
         suite.scale("many points", sizesUpTo(POINTS_MAX), Tests::twoCircles);
         suite.scale("the closest points come first", doubling(POINTS_MAX / 8, 4), Tests::sorted);
+        suite.extreme(
+                "the same point 300 times, after a farther one",
+                IntStream.range(0, 301)
+                        .mapToObj(i -> ints(3, i == 0 ? 5 : 4))
+                        .toArray(int[][]::new),
+                300);
     }
 
     /// A third of the points are just close enough, and a third are just too far away.
@@ -86,6 +100,16 @@ public final class Tests implements TestSuite {
 
     private static int[] distances(int[][] points) {
         return Arrays.stream(points).mapToInt(p -> p[0] * p[0] + p[1] * p[1]).sorted().toArray();
+    }
+
+    /// The squared distances are almost 200,000,000 and differ by as little as 2.
+    private static Input nearCorners(Rand r) {
+        int middle = r.between(9_000, COORDINATE_MAX - 12);
+        int[][] points =
+                Arrays.stream(r.permutation(r.between(3, 12)))
+                        .mapToObj(i -> ints(r.pick(-1, 1) * (middle + i), middle - i))
+                        .toArray(int[][]::new);
+        return input(points, r.between(1, points.length - 1));
     }
 
     static void valid(int[][] points, int k) {

@@ -44,8 +44,16 @@ public final class Tests implements TestSuite {
         suite.random("small weights", 60, r -> items(r, r.between(1, 8), 8, 20));
         suite.random("equal rates", 10, r -> equalRates(r, r.between(3, 8)));
         suite.random("more containers", 20, r -> items(r, r.between(9, 14), 30, 1_000));
+        suite.random("heavy containers of almost equal rates", 20, Tests::closeRates);
+        suite.random("copies of three containers", 20, Tests::copies);
         suite.scale("200 containers", sizesUpTo(1_000_000), Tests::large);
         suite.scale("one megabyte is always left", sizesUpTo(1_000_000), Tests::oddCapacity);
+        suite.extreme(
+                "200 containers of almost the largest value",
+                Rand.seeded(1).ints(ITEMS_MAX, 1, 2),
+                Rand.seeded(2).ints(ITEMS_MAX, VALUE_MAX - 9, VALUE_MAX),
+                280);
+        suite.extreme("the container with the worst rate is the best choice", worstRate());
     }
 
     private static Input items(Rand r, int n, int weightMax, int valueMax) {
@@ -73,6 +81,31 @@ public final class Tests implements TestSuite {
                 Arrays.stream(r.ints(ITEMS_MAX, 1, capacity / 40)).map(half -> 2 * half).toArray();
         int[] values = Arrays.stream(weights).map(weight -> 10 * weight).toArray();
         return input(weights, values, Math.min(capacity, CAPACITY_MAX - 1));
+    }
+
+    /// Some of the containers fill the memory exactly, or miss it by one.
+    private static Input closeRates(Rand r) {
+        int[] weights = r.ints(r.between(8, 13), 300, 1_900);
+        int[] values = Arrays.stream(weights).map(w -> 500_000 * w + r.between(0, 9)).toArray();
+        int capacity = Arrays.stream(weights).limit(5).sum() - r.between(0, 1);
+        return input(weights, values, capacity);
+    }
+
+    private static Input copies(Rand r) {
+        int[] kinds = r.distinctInts(3, 2, 15);
+        int[] weights = new int[14];
+        Arrays.setAll(weights, i -> r.pick(kinds));
+        int[] values = Arrays.stream(weights).map(weight -> weight + 1).toArray();
+        return input(weights, values, r.between(15, 80));
+    }
+
+    /// Only one container fits. One in the middle has the worst rate, but the highest value.
+    private static Input worstRate() {
+        int[] weights = new int[ITEMS_MAX];
+        int[] values = new int[ITEMS_MAX];
+        Arrays.setAll(weights, i -> i == 150 ? 1_000 : 501 + i);
+        Arrays.setAll(values, i -> i == 150 ? 1_000 : 700 + i);
+        return input(weights, values, 1_000);
     }
 
     static void valid(int[] weights, int[] values, int capacity) {

@@ -2,7 +2,8 @@ name: Knapsack
 difficulty: medium
 category: dynamic-programming
 topics: [arrays, dynamic-programming, knapsack]
-aliases: [Maximum Profit From Trading Stocks, LeetCode 2291, 0/1 knapsack, 01 knapsack, knapsack problem, dp]
+aliases: [Maximum Profit From Trading Stocks, 0/1 knapsack, 01 knapsack, knapsack problem, dp]
+similarTo: [LeetCode 2291]
 signature: "bestValue(weights: int[], values: int[], capacity: int) -> long"
 checker: exact
 complexity: {time: n, space: n, n: items times capacity}

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -31,9 +32,25 @@ public final class Tests implements TestSuite {
                 "the total exceeds 32 bits",
                 ints(BACKLOG_MAX, BACKLOG_MAX - 1, BACKLOG_MAX, BACKLOG_MAX),
                 6);
+        suite.extreme(
+                "the hours at a rate of 1 exceed 31 bits",
+                ints(805_306_368, 805_306_368, 805_306_368),
+                HOURS_MAX);
+        suite.extreme("one message too many for a rate of 1", ints(BACKLOG_MAX), HOURS_MAX - 1);
+        suite.extreme("the largest backlog at a rate of 1", ints(BACKLOG_MAX), HOURS_MAX);
+        suite.extreme("one message too many for a rate of 2", ints(999_999_999), 499_999_999);
+        suite.extreme(
+                "20,000 of the largest backlogs and the most hours",
+                IntStream.range(0, 20_000).map(i -> BACKLOG_MAX).toArray(),
+                HOURS_MAX);
+        for (int n : ints(3, 5, 9, 13)) {
+            int[] backlogs = IntStream.range(0, n).map(i -> BACKLOG_MAX - i).toArray();
+            suite.extreme(n + " very long queues and the most hours", backlogs, HOURS_MAX);
+        }
         suite.random("short queues", 60, r -> queues(r, r.between(1, 8), 12));
         suite.random("longer queues", 20, r -> queues(r, r.between(5, 30), 200));
         suite.random("very long queues", 10, r -> queues(r, r.between(2, 10), BACKLOG_MAX));
+        suite.random("backlogs close to multiples of a large rate", 40, Tests::tight);
         suite.scale("two hours per queue", sizesUpTo(100_000), (r, n) -> large(r, n, 2 * n));
         suite.scale(
                 "a hundred hours per queue", sizesUpTo(100_000), (r, n) -> large(r, n, 100 * n));
@@ -45,6 +62,14 @@ public final class Tests implements TestSuite {
 
     private static Input large(Rand r, int n, int hours) {
         return input(r.ints(n, 1, BACKLOG_MAX), hours);
+    }
+
+    /// Every backlog is a multiple of one large rate, or one more.
+    private static Input tight(Rand r) {
+        int rate = r.between(1_000_000, 19_000_000);
+        int[] hours = r.ints(r.between(1, 8), 1, 50);
+        int[] backlogs = IntStream.of(hours).map(each -> each * rate + r.pick(0, 0, 1)).toArray();
+        return input(backlogs, IntStream.of(hours).sum());
     }
 
     static void valid(int[] backlogs, int hours) {

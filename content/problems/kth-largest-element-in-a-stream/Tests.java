@@ -1,5 +1,7 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -27,11 +29,22 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "the largest and smallest values",
                 stream(2, ints(LEAST, GREATEST), LEAST, 0, GREATEST, -1));
+        suite.edge("the bounds of the constraints", stream(2, ints(10_000), -10_000, 10_000));
+        suite.edge(
+                "only the lower bound",
+                stream(3, ints(-10_000, -10_000), -10_000, -10_000, -9_999));
         suite.random("short streams", 60, r -> any(r, r.between(0, 5), r.between(1, 8), 6));
         suite.random("longer streams", 30, r -> any(r, r.between(10, 40), 30, 1_000));
         suite.random("large values", 15, r -> any(r, r.between(5, 20), 15, GREATEST));
+        suite.random("many equal values", 30, r -> any(r, r.between(10, 40), 40, 2));
         suite.scale("values in any order", sizesUpTo(2 * COUNT_MAX), Tests::anyOrder);
-        suite.scale("every value is a new maximum", sizesUpTo(2 * COUNT_MAX), Tests::rising);
+        suite.scale("the values never fall", sizesUpTo(2 * COUNT_MAX), Tests::rising);
+        suite.extreme(
+                "100,000 equal values, and k is one more",
+                stream(COUNT_MAX + 1, new int[COUNT_MAX], -10_000, -1, 10_000, 0, 1));
+        suite.extreme(
+                "70,000 equal values, and k is almost as large",
+                stream(69_998, new int[70_000], -1, 1, 0, -5));
     }
 
     private static Calls stream(int k, int[] nums, int... added) {
@@ -49,12 +62,12 @@ public final class Tests implements TestSuite {
 
     /// Half of the n values are there at the start.
     private static Input anyOrder(Rand r, int n) {
-        return input(stream(n / 4, r.ints(n / 2, LEAST, GREATEST), r.ints(n / 2, LEAST, GREATEST)));
+        return input(stream(n / 4, r.ints(n / 2, -10_000, 10_000), r.ints(n / 2, -10_000, 10_000)));
     }
 
     private static Input rising(Rand r, int n) {
-        int[] nums = r.sortedInts(n / 2, 0, 1_000_000_000);
-        int[] added = r.sortedInts(n / 2, 1_000_000_001, 2_000_000_000);
+        int[] nums = r.sortedInts(n / 2, -10_000, 0);
+        int[] added = r.sortedInts(n / 2, 1, 10_000);
         return input(stream(n / 4, nums, added));
     }
 
@@ -68,5 +81,14 @@ public final class Tests implements TestSuite {
         require(
                 calls >= 1 && calls <= COUNT_MAX,
                 "there are 1 to 100,000 calls of add, not " + calls);
+    }
+
+    static void known(Calls stream) {
+        int[] nums = (int[]) stream.constructor().get(1);
+        IntStream added = stream.calls().stream().mapToInt(call -> call.intAt(0));
+        require(
+                IntStream.concat(Arrays.stream(nums), added)
+                        .allMatch(value -> value >= -10_000 && value <= 10_000),
+                "What if the values can be any 32-bit integer?");
     }
 }

@@ -39,17 +39,21 @@ public final class Tests implements TestSuite {
                 ints(-2_000_000_000, 2_000_000_000, -1_500_000_000, 1_500_000_000),
                 2);
         suite.edge("four thousand numbers in order", input(inOrder(4_000), 2));
+        suite.edge("-10,000 is the answer", ints(10_000, -10_000, 0, -10_000), 3);
+        suite.edge("10,000 is the answer", ints(10_000, -10_000, 9_999, 10_000), 2);
         suite.random("many equal numbers", 60, r -> measured(r, r.between(1, 12), 3));
         suite.random("few equal numbers", 20, r -> measured(r, r.between(10, 60), 100));
         suite.random("large numbers", 20, r -> measured(r, r.between(2, 30), GREATEST));
-        suite.scale("random", sizesUpTo(200_000), (r, n) -> median(r.ints(n, LEAST, GREATEST)));
-        suite.scale("sorted", sizesUpTo(200_000), (r, n) -> median(inOrder(n)));
+        suite.scale("random", sizesUpTo(200_000), (r, n) -> median(r.ints(n, -10_000, 10_000)));
+        suite.scale(
+                "sorted", sizesUpTo(200_000), (r, n) -> median(r.sortedInts(n, -10_000, 10_000)));
         suite.scale("all equal", sizesUpTo(200_000), (r, n) -> median(new int[n]));
         suite.scale("up and down", sizesUpTo(200_000), (r, n) -> median(organPipe(n)));
         suite.scale(
                 "against the median of three",
                 sizesUpTo(200_000),
                 (r, n) -> median(medianOfThreeKiller(n)));
+        suite.extreme("the last of 70,000 equal numbers", framed(70_002, 3, 2, 1), 70_001);
     }
 
     private static Input measured(Rand r, int n, int bound) {
@@ -66,6 +70,15 @@ public final class Tests implements TestSuite {
         return nums;
     }
 
+    /// All values are equal, except for the first and the last one.
+    private static int[] framed(int n, int first, int between, int last) {
+        int[] values = new int[n];
+        Arrays.fill(values, between);
+        values[0] = first;
+        values[n - 1] = last;
+        return values;
+    }
+
     static void valid(int[] nums, int k) {
         require(
                 nums.length >= 1 && nums.length <= NUMBERS_MAX,
@@ -73,5 +86,28 @@ public final class Tests implements TestSuite {
         require(
                 k >= 1 && k <= nums.length,
                 "k lies between 1 and " + nums.length + ", the number of nums, not " + k);
+    }
+
+    static void known(int[] nums, int k) {
+        require(
+                nums.length <= 1_000 || !defeatsFixedPivots(nums),
+                "What if the order is the worst case for your pivot?");
+        require(
+                Arrays.stream(nums).allMatch(value -> value >= -10_000 && value <= 10_000),
+                "What if the values can be any 32-bit integer?");
+    }
+
+    /// Values that rise and then fall, or the reverse, defeat the middle element as the pivot.
+    private static boolean defeatsFixedPivots(int[] nums) {
+        int runs = 0;
+        int direction = 0;
+        for (int i = 1; i < nums.length; i++) {
+            int step = Integer.compare(nums[i], nums[i - 1]);
+            if (step != 0 && step != direction) {
+                direction = step;
+                runs++;
+            }
+        }
+        return runs == 2 || Arrays.equals(nums, medianOfThreeKiller(nums.length));
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: Are there duplicates?
-    answer: Values may repeat, and each copy counts separately. They can be any signed 32-bit integers.
+    answer: Values may repeat, and each copy counts separately.
     phrasings:
       - Are the values unique?
       - Are there negative numbers?
@@ -10,7 +10,7 @@ clarifications:
       - Can k be close to n?
       - Do we only need the top few?
   - question: Can I assume that the values are in random order?
-    answer: They may be sorted, all equal, or arranged to hit the worst case of a fixed pivot.
+    answer: They may be sorted, or all equal. As a follow-up, they may be arranged to hit the worst case of a fixed pivot.
     phrasings:
       - Are they shuffled?
       - Could they already be sorted?

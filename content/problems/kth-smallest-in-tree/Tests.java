@@ -41,35 +41,46 @@ public final class Tests implements TestSuite {
         suite.edge("all values are negative", tree(-5, -9, -2, -10, -7), 4);
         suite.edge("the smallest number of 32 bits", tree(0, MIN, MAX), 1);
         suite.edge("the largest number of 32 bits", tree(0, MIN, MAX), 3);
-        suite.edge("the first of a chain to the left", leftChain(6, depth -> -depth), 1);
-        suite.edge("the last of a chain to the left", leftChain(6, depth -> -depth), 6);
+        suite.edge("the first of a chain to the left", leftChain(6, depth -> 5 - depth), 1);
+        suite.edge("the last of a chain to the left", leftChain(6, depth -> 5 - depth), 6);
         suite.edge("the first of a chain to the right", rightChain(6, depth -> depth), 1);
         suite.edge("the last of a chain to the right", rightChain(6, depth -> depth), 6);
         suite.edge("the middle of a chain that closes in", zigzag(7, Tests::closingIn), 4);
-        suite.random("small trees", 60, r -> ranked(r, r.between(1, 8), 9));
-        suite.random("larger trees", 30, r -> ranked(r, r.between(20, 60), 1_000_000_000));
+        suite.edge("the answer is a billion", tree(999_999_999, 0, 1_000_000_000), 3);
+        suite.random("small trees", 60, r -> ranked(r, r.between(1, 8), 0, 18));
+        suite.random("larger trees", 30, r -> ranked(r, r.between(20, 60), 0, 10_000));
+        suite.random("negative values", 10, r -> ranked(r, r.between(1, 8), -9, 9));
+        suite.random(
+                "huge values close together",
+                20,
+                r -> ranked(r, r.between(10, 60), 999_999_900, 1_000_000_000));
+        suite.random(
+                "a rank inside a long chain that closes in",
+                20,
+                r -> input(zigzag(99, Tests::closingIn), r.between(1, 99)));
         suite.scale(
                 "a chain to the left, its first",
                 sizesUpTo(50_000),
-                (r, n) -> input(leftChain(n, depth -> -3 * depth), r.between(1, 3)));
+                (r, n) -> input(leftChain(n, depth -> 3 * (n - depth)), r.between(1, 3)));
         suite.scale(
                 "a chain to the left, its last",
                 sizesUpTo(50_000),
-                (r, n) -> input(leftChain(n, depth -> -3 * depth), n - r.between(0, 2)));
+                (r, n) -> input(leftChain(n, depth -> 3 * (n - depth)), n - r.between(0, 2)));
         suite.scale(
                 "a chain to the right, its last",
                 sizesUpTo(50_000),
                 (r, n) -> input(rightChain(n, depth -> 3 * depth), n - r.between(0, 2)));
         suite.scale("a balanced tree", sizesUpTo(50_000), (r, n) -> input(balanced(n), n / 2 + 1));
+        suite.extreme("a rank above 65,535", balanced(70_000), 69_999);
     }
 
-    private static Input ranked(Rand r, int n, int bound) {
-        return input(r.searchTree(r.distinctInts(n, -bound, bound)), r.between(1, n));
+    private static Input ranked(Rand r, int n, int low, int high) {
+        return input(r.searchTree(r.distinctInts(n, low, high)), r.between(1, n));
     }
 
     /// Values for a chain that turns left and right in turn: each lies between all those before.
     private static int closingIn(int depth) {
-        return depth % 2 == 0 ? 100 - depth : depth - 100;
+        return depth % 2 == 0 ? 200 - depth : depth;
     }
 
     /// The search tree of 0 to n-1 whose levels are full, but for the last.
@@ -96,6 +107,15 @@ public final class Tests implements TestSuite {
         require(n >= 1 && n <= NODES_MAX, "the tree has 1 to 100,000 nodes, not " + n);
         require(k >= 1 && k <= n, "k lies between 1 and " + n + ", not " + k);
         requireSearchTree(root.levels());
+    }
+
+    static void known(TreeValue root, int k) {
+        require(
+                root.levels().stream().allMatch(value -> value == null || value >= 0),
+                "What if values can be negative?");
+        require(
+                root.levels().stream().allMatch(value -> value == null || value <= 1_000_000_000),
+                "What if the values can be any 32-bit integer?");
     }
 
     private static void requireSearchTree(List<Integer> levels) {

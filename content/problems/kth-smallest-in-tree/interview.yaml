@@ -7,7 +7,7 @@ clarifications:
       - Is recursion safe here?
       - Can the tree be empty?
   - question: Can two nodes have the same value?
-    answer: All values are different. They can be any signed 32-bit integers.
+    answer: All values are different.
     phrasings:
       - Are there duplicates?
       - Can values be negative?

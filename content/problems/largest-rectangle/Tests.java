@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -41,15 +42,25 @@ public final class Tests implements TestSuite {
         suite.edge("the lower edge belongs to the best", ints(2, 3, 1, 1, 9, 1));
         suite.edge("the largest numbers", ints(CORES_MAX, CORES_MAX, CORES_MAX));
         suite.edge("the largest number alone", ints(0, CORES_MAX, 0));
+        suite.edge(
+                "a wide, low stretch beats many peaks",
+                IntStream.range(0, 201).map(i -> i % 10 == 5 ? 200 : 1).toArray());
         suite.random("few cores", 60, r -> input(r.ints(r.between(1, 12), 0, 5)));
         suite.random("more cores", 25, r -> input(r.ints(r.between(10, 50), 0, 40)));
         suite.random("slow changes", 20, r -> input(walk(r, r.between(10, 60))));
         suite.random("any number", 10, r -> input(r.ints(r.between(2, 30), 0, CORES_MAX)));
+        suite.random("many reservations of almost the same size", 30, Tests::closeCall);
         suite.scale("all are equal", sizesUpTo(100_000), Tests::equal);
         suite.scale("all rise", sizesUpTo(100_000), (r, n) -> input(r.sortedInts(n, 1, CORES_MAX)));
         suite.scale("all fall", sizesUpTo(100_000), Tests::falling);
         suite.scale("up and down", sizesUpTo(100_000), (r, n) -> input(walk(r, n)));
         suite.extreme("a zero, then two alternating values", inTurn(120_000));
+        suite.extreme(
+                "the most slots, all equal", IntStream.range(0, SLOTS_MAX).map(i -> 9).toArray());
+        suite.extreme(
+                "a size above a billion", IntStream.range(0, 110_001).map(i -> 9_999).toArray());
+        suite.extreme(
+                "every value, in ascending order", IntStream.rangeClosed(0, CORES_MAX).toArray());
     }
 
     /// Each number differs by at most 2 from the one before.
@@ -82,6 +93,20 @@ public final class Tests implements TestSuite {
         int[] free = new int[n];
         Arrays.setAll(free, i -> i == 0 ? 0 : 8 + i % 2);
         return free;
+    }
+
+    /// A peak whose sides fall so that each width gives about the same size.
+    private static Input closeCall(Rand r) {
+        int[] free = new int[r.between(12, 80)];
+        int peak = r.between(0, free.length - 1);
+        int left = peak;
+        int right = peak + 1;
+        free[peak] = 9_000;
+        for (int width = 2; width <= free.length; width++) {
+            boolean toLeft = right == free.length || left > 0 && r.chance(0.5);
+            free[toLeft ? --left : right++] = 9_000 / width + r.between(0, 2);
+        }
+        return input(free);
     }
 
     static void valid(int[] free) {

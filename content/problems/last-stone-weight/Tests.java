@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -23,17 +24,35 @@ public final class Tests implements TestSuite {
         suite.edge("smashing them in another order would leave less", ints(5, 5, 4, 3, 3));
         suite.edge("ascending weights", ints(1, 2, 4, 8, 16, 32));
         suite.edge("the heaviest stones", ints(WEIGHT_MAX, 1, WEIGHT_MAX, WEIGHT_MAX));
+        suite.edge("three stones of 1,000", ints(1_000, 1, 1_000, 1_000));
+        suite.edge(
+                "Fibonacci weights", ints(1, 2, 3, 5, 8, 13, 21, 34, 55, 89, 144, 233, 377, 610));
+        suite.edge("one heavy stone outlasts 300 light ones", oneHeavy(300, 3));
         suite.random("few light stones", 40, r -> input(r.ints(r.between(1, 8), 1, 9)));
         suite.random("more stones", 20, r -> input(r.ints(r.between(15, 60), 1, 100)));
         suite.random("heavy stones", 20, r -> input(r.ints(r.between(3, 30), 1, WEIGHT_MAX)));
+        suite.random(
+                "one heavy stone and equal light ones",
+                15,
+                r -> input(oneHeavy(r.between(10, 60), r.between(2, 40))));
+        suite.random(
+                "stones of almost 1,000", 15, r -> input(r.ints(r.between(7, 41), 990, 1_000)));
         suite.scale(
-                "heavy stones of any weight",
+                "stones of any weight",
                 sizesUpTo(STONES_MAX),
-                (r, n) -> input(r.ints(n, 1, WEIGHT_MAX)));
+                (r, n) -> input(r.ints(n, 1, 1_000)));
         suite.scale(
                 "stones of similar weight",
                 sizesUpTo(STONES_MAX),
-                (r, n) -> input(r.ints(n, WEIGHT_MAX / 2, WEIGHT_MAX)));
+                (r, n) -> input(r.ints(n, 500, 1_000)));
+        suite.extreme("65,536 equal stones and a heavy one", oneHeavy(65_536, 7));
+    }
+
+    private static int[] oneHeavy(int others, int weight) {
+        int[] stones = new int[others + 1];
+        Arrays.fill(stones, weight);
+        stones[others] = 1_000;
+        return stones;
     }
 
     static void valid(int[] stones) {
@@ -41,5 +60,11 @@ public final class Tests implements TestSuite {
                 stones.length >= 1 && stones.length <= STONES_MAX,
                 "there are 1 to 200,000 stones, not " + stones.length);
         requireAll(stones, 1, WEIGHT_MAX, "stones");
+    }
+
+    static void known(int[] stones) {
+        require(
+                Arrays.stream(stones).allMatch(weight -> weight <= 1_000),
+                "What if a stone can weigh a billion?");
     }
 }

@@ -5,7 +5,7 @@ clarifications:
       - Are all weights distinct?
       - What if there are ties for the heaviest?
   - question: Can a weight overflow a 32-bit integer?
-    answer: A stone weighs at most one billion, and stones only get lighter. A 32-bit integer is enough.
+    answer: A stone weighs at most 1,000, or a billion in the follow-up, and stones only get lighter. A 32-bit integer is enough.
     phrasings:
       - Do I need a long?
       - How heavy can a stone be?
@@ -25,7 +25,7 @@ hints:
   - You remove the largest stone, and you add a new one. You never need the order of all the others. Which data structure does both quickly?
   - Use a max-heap. While it has at least two stones, remove two and add their difference. In Python, `heapq` is a min-heap, so store negative weights.
 followUps:
-  - question: What if all weights are at most 1,000?
+  - question: All weights are at most 1,000. Can you do without a heap?
     answer: Count the stones of each weight, and go through the weights from the largest down. Two stones of the same weight cancel out. If one is left over, smash it with the next lighter stone, and add the difference to the counts. That takes O(n + 1,000) time.
   - question: What if you could choose any two stones each time, and you want the last one to be as light as possible?
     answer: That's a different problem. Each stone ends up with a plus or a minus sign, so you split the stones into two groups whose sums are as close as possible. That's the subset sum problem, which you solve with dynamic programming.

@@ -21,6 +21,8 @@ public final class Tests implements TestSuite {
         suite.edge("a key comes back", "828");
         suite.edge("four digits", "7869");
         suite.edge("five digits", "23456");
+        suite.extreme("every key once", "94726385");
+        suite.extreme("the same key eight times", "88888888");
         suite.random("short", 30, r -> input(r.word(r.between(1, 4), "23456789")));
         suite.random("longer", 5, r -> input(r.word(5, "23456789")));
         suite.scale(

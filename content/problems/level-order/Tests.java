@@ -1,6 +1,9 @@
 import static onsite.tests.Shapes.*;
 import static onsite.tests.Values.*;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -32,11 +35,13 @@ public final class Tests implements TestSuite {
         suite.edge("a chain to the right", rightChain(5, depth -> depth));
         suite.edge("a chain that turns at each node", zigzag(6, depth -> depth));
         suite.edge("a chain deeper than 64 nodes", zigzag(80, depth -> depth));
+        suite.edge("two long arms that fork at their ends", arms(70));
         suite.random("small trees", 40, r -> input(r.binaryTree(r.between(0, 7), -3, 3)));
         suite.random(
                 "larger trees",
                 20,
                 r -> input(r.binaryTree(r.between(15, 50), -VALUE_MAX, VALUE_MAX)));
+        suite.random("deep, narrow trees", 15, Tests::narrow);
         suite.scale(
                 "one node on each level",
                 sizesUpTo(50_000),
@@ -45,6 +50,32 @@ public final class Tests implements TestSuite {
                 "full levels",
                 sizesUpTo(50_000),
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
+        suite.extreme("a very wide last level", filledTree(NODES_MAX, i -> i % 7));
+    }
+
+    private static TreeValue arms(int depth) {
+        var levels = new ArrayList<Integer>(List.of(0, -1, 1));
+        for (int i = 2; i <= depth; i++) {
+            levels.addAll(Arrays.asList(-i, null, null, i));
+        }
+        levels.addAll(List.of(4, 2, 3, 1));
+        return tree(levels.toArray(Integer[]::new));
+    }
+
+    /// Two or three nodes on each level.
+    private static Input narrow(Rand r) {
+        var levels = new ArrayList<Integer>(List.of(0, 1, 2));
+        int width = 2;
+        for (int depth = r.between(10, 70); depth > 0; depth--) {
+            Integer[] level = new Integer[2 * width];
+            width = r.between(2, 3);
+            for (int i = 0; i < width; i++) {
+                level[i] = r.between(-9, 9);
+            }
+            r.shuffle(level);
+            levels.addAll(Arrays.asList(level));
+        }
+        return input(tree(levels.toArray(Integer[]::new)));
     }
 
     static void valid(TreeValue root) {

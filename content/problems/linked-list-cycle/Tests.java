@@ -33,6 +33,7 @@ public final class Tests implements TestSuite {
         suite.edge("3,000 nodes in a circle", cyclic(0, upTo(3_000)));
         suite.random("short chains", 30, r -> chain(r, r.between(1, 12), 1));
         suite.random("longer chains", 20, r -> chain(r, r.between(20, 60), VALUE_MAX));
+        suite.random("longer chains of equal values", 20, r -> chain(r, r.between(10, 70), 0));
         suite.scale(
                 "without a cycle",
                 doubling(NODES_MAX / 16, 5),
@@ -41,6 +42,7 @@ public final class Tests implements TestSuite {
                 "back to the middle",
                 doubling(NODES_MAX / 16, 5),
                 (r, n) -> input(cyclic(n / 2, r.ints(n, -VALUE_MAX, VALUE_MAX))));
+        suite.extreme("100,002 equal values without a cycle", list(new int[100_002]));
     }
 
     private static int[] upTo(int n) {

@@ -11,7 +11,7 @@ public final class Tests implements TestSuite {
     public void define(Suite suite) {
         suite.edge("a single key", keys("backup"));
         suite.edge("a single empty key", keys(""));
-        suite.edge("equal keys", keys("a/b", "a/b", "a/b"));
+        suite.edge("equal keys", keys("aab", "aab", "aab"));
         suite.edge("the first key is empty", keys("", "a", "ab"));
         suite.edge("the last key is empty", keys("ab", "a", ""));
         suite.edge("the first key is the shortest", keys("ab", "abc", "abd"));
@@ -25,16 +25,25 @@ public final class Tests implements TestSuite {
         suite.edge("only the first and the last key are similar", keys("abc", "x", "abd"));
         suite.edge("characters match again after a difference", keys("abcd", "axcd", "abcd"));
         suite.edge("one key contains the other, but not at the start", keys("ab", "xab"));
-        suite.edge("a shared ending", keys("v1/log", "v2/log"));
+        suite.edge("a shared ending", keys("alog", "blog"));
         suite.edge("the shared prefix ends inside a folder name", keys("a/bc/d", "a/be/d"));
         suite.edge("case differs", keys("Logs", "logs"));
         suite.edge("the longest keys", keys("k".repeat(200), "k".repeat(200)));
         suite.edge("only the middle key starts with a capital", keys("aa", "Ab", "ac"));
         suite.edge("a dot is an ordinary character", keys("a.c", "abc"));
+        suite.edge("different keys with the same hash code", keys("rnhtnbqh", "gzfgtwso"));
+        suite.edge(
+                "the longest keys differ in their last letter",
+                keys("k".repeat(200), "k".repeat(199) + "a"));
         suite.random("short keys", 50, r -> similar(r, r.between(1, 6), r.between(0, 4), 3));
         suite.random("longer keys", 20, r -> similar(r, r.between(2, 20), r.between(5, 30), 10));
         suite.random("any keys", 20, r -> keys(r.words(r.between(1, 3), 0, 4, "ab")));
+        suite.random(
+                "one of many long keys differs in one letter",
+                30,
+                r -> oneDiffers(r, r.between(7, 30), r.between(10, LENGTH_MAX)));
         suite.scale("keys with a long shared prefix", sizesUpTo(10_000), Tests::longPrefix);
+        suite.extreme("only the next to last of 10,000 keys differs", nextToLast());
     }
 
     /// The only argument is an array, which Java would take for the list of arguments.
@@ -44,16 +53,32 @@ public final class Tests implements TestSuite {
 
     /// Keys that share `shared` characters, with up to `rest` more.
     private static Input similar(Rand r, int count, int shared, int rest) {
-        String prefix = r.word(shared, "abc/");
+        String prefix = r.word(shared, "abcz");
         String[] keys = r.words(count, 0, rest, "ab");
         Arrays.setAll(keys, i -> prefix + keys[i]);
         return keys(keys);
     }
 
     private static Input longPrefix(Rand r, int n) {
-        String prefix = r.word(80, "abcdefgh/");
-        String[] keys = r.words(n, 20, 20, "abcdefgh/");
+        String prefix = r.word(80, "abcdefghz");
+        String[] keys = r.words(n, 20, 20, "abcdefghz");
         Arrays.setAll(keys, i -> prefix + keys[i]);
+        return keys(keys);
+    }
+
+    private static Input oneDiffers(Rand r, int count, int length) {
+        var key = new StringBuilder(r.word(length, "bc"));
+        String[] keys = new String[count];
+        Arrays.fill(keys, key.toString());
+        key.setCharAt(r.between(0, length - 1), r.chance(0.5) ? 'a' : 'z');
+        keys[r.between(0, count - 1)] = key.toString();
+        return keys(keys);
+    }
+
+    private static Input nextToLast() {
+        String[] keys = new String[KEYS_MAX];
+        Arrays.fill(keys, "abc");
+        keys[KEYS_MAX - 2] = "axc";
         return keys(keys);
     }
 
@@ -71,5 +96,11 @@ public final class Tests implements TestSuite {
                             + key
                             + "'");
         }
+    }
+
+    static void known(String[] keys) {
+        require(
+                Arrays.stream(keys).allMatch(key -> key.matches("[a-z]*")),
+                "What if the keys can contain capitals, digits, and punctuation?");
     }
 }

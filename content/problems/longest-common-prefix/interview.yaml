@@ -1,6 +1,6 @@
 clarifications:
   - question: Does case matter?
-    answer: Uppercase and lowercase letters are different characters.
+    answer: The keys contain only lowercase letters.
     phrasings:
       - Is the comparison case-sensitive?
       - Are A and a the same?

@@ -26,16 +26,38 @@ public final class Tests implements TestSuite {
         suite.edge("one log is part of the other, with gaps", "ace", "abcde");
         suite.edge("z, the last letter, on both sides", "zaz", "azz");
         suite.edge("positions with two digits in both logs", "fccadaddadfeea", "eeabceeffbbcfb");
-        suite.edge("the second log has the greatest length", "ab", "a" + "c".repeat(748) + "b");
-        suite.random("two kinds", 40, r -> logs(r, r.between(0, 8), r.between(0, 8), "ab"));
+        suite.edge("the second log is very long", "ab", "a" + "c".repeat(748) + "b");
+        suite.random("two kinds", 40, r -> logs(r, r.between(1, 8), r.between(1, 8), "ab"));
         suite.random("three kinds", 30, r -> logs(r, r.between(3, 10), r.between(3, 10), "abc"));
         suite.random("many kinds", 20, r -> logs(r, r.between(5, 12), r.between(5, 12), "abcdefg"));
+        suite.random(
+                "a short log and a long one",
+                30,
+                r -> logs(r, r.between(8, 12), r.between(33, 80), "abcdefghijklmnop"));
         suite.scale("four kinds, long", doubling(45, 5), (r, n) -> logs(r, n, n, "abcd"));
         suite.scale("nothing in common", doubling(45, 5), Tests::disjoint);
         suite.extreme(
                 "the common part is far to one side",
                 "y".repeat(130) + "abc",
                 "abc" + "z".repeat(130));
+        suite.extreme(
+                "the longest logs, all events equal",
+                "z".repeat(LENGTH_MAX),
+                "z".repeat(LENGTH_MAX));
+        suite.extreme(
+                "the common events are at opposite ends of long logs",
+                "y".repeat(270) + "a".repeat(30),
+                "a".repeat(30) + "z".repeat(270));
+        suite.extreme("the first log is very long", "a" + "c".repeat(748) + "b", "ab");
+        suite.extreme(
+                "a long common stretch loses to scattered events",
+                "z".repeat(40) + "ab".repeat(21),
+                "axbx".repeat(21) + "z".repeat(40));
+        suite.extreme(
+                "the alphabet, again and again in both directions",
+                "abcdefghijklmnopqrstuvwxyz".repeat(5),
+                "zyxwvutsrqponmlkjihgfedcba".repeat(5));
+        suite.extreme("two kinds, 65 and 129 events", logs(Rand.seeded(1), 65, 129, "ab"));
     }
 
     private static Input logs(Rand r, int n, int m, String alphabet) {
@@ -49,6 +71,10 @@ public final class Tests implements TestSuite {
     static void valid(String first, String second) {
         requireLog(first, "first");
         requireLog(second, "second");
+    }
+
+    static void known(String first, String second) {
+        require(!first.isEmpty() && !second.isEmpty(), "What if a string is empty?");
     }
 
     private static void requireLog(String log, String name) {

@@ -15,7 +15,7 @@ clarifications:
       - Is this about substrings?
       - Can I skip characters?
   - question: What should I return if one of the strings is empty?
-    answer: Return 0, because only the empty subsequence is common to both. Each string has 0 to 750 characters.
+    answer: Each string has 1 to 750 characters. If one is empty in the follow-up, return 0.
     phrasings:
       - Can it be empty?
       - How long can the strings be?

@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 /// Random numbers come from ranges about as wide as the list is long, so that there are gaps,
@@ -28,6 +29,7 @@ public final class Tests implements TestSuite {
         suite.edge("the longest run is the highest", ints(1, 2, 8, 9, 10));
         suite.edge("the longest run is in the middle", ints(1, 5, 6, 7, 12, 13));
         suite.edge("two runs, joined by the last number", ints(1, 2, 4, 5, 3));
+        suite.edge("the number that joined two runs comes again", ints(1, 2, 4, 5, 3, 0, 3, 6, 7));
         suite.edge("all but one number of a range", ints(7, 1, 3, 6, 2, 5));
         suite.edge("neighbours in the list but not in value", ints(1, 2, 10, 3, 11, 4));
         suite.edge("both ends of the range of 32 bits", ints(MAX, MIN));
@@ -37,10 +39,23 @@ public final class Tests implements TestSuite {
                 "numbers so far apart that their difference overflows",
                 ints(MIN, MAX, 0, -1, MIN + 1, MAX - 1, 1));
         suite.edge("numbers that text would order otherwise", ints(9, 10, 11, 100, 99));
+        suite.edge("two billion apart", ints(1_000_000_000, -1_000_000_000, 999_999_999));
+        suite.edge(
+                "neighbours only in their lowest bits or digits",
+                ints(0, 65_537, (1 << 20) + 2, (1 << 24) + 3, 1_000_004, 100_000_005));
+        suite.edge("a run up to a billion", ints(999_999_999, 1_000_000_000, 999_999_998));
+        suite.edge("a run from minus a billion on", ints(-999_999_999, -1_000_000_000, 0));
         suite.random("small ranges", 60, r -> received(r, r.between(0, 14)));
         suite.random("larger ranges", 20, r -> received(r, r.between(30, 70)));
+        suite.random("one run with many copies", 30, r -> input(r.ints(r.between(20, 50), 0, 15)));
         suite.scale("one long run", sizesUpTo(50_000), Tests::run);
         suite.scale("copies of the beginning", sizesUpTo(50_000), Tests::copies);
+        suite.extreme("a run of 70,000 in order", IntStream.range(0, 70_000).toArray());
+        suite.extreme(
+                "many single numbers, then a long run in reverse order",
+                IntStream.range(0, 80_000)
+                        .map(i -> i < 40_000 ? 40_002 + 2 * i : 80_000 - i)
+                        .toArray());
     }
 
     private static Input received(Rand r, int n) {
@@ -68,5 +83,11 @@ public final class Tests implements TestSuite {
 
     static void valid(int[] nums) {
         require(nums.length <= COUNT_MAX, "nums has up to 200,000 numbers, not " + nums.length);
+    }
+
+    static void known(int[] nums) {
+        require(
+                Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= 1_000_000_000),
+                "What if the values can be any 32-bit integer?");
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: How many numbers are there?
-    answer: There are up to 200,000 signed 32-bit integers. If there are none, return 0.
+    answer: There are up to 200,000 numbers. If there are none, return 0.
     phrasings:
       - Can it be empty?
       - Are there negative numbers?
@@ -15,7 +15,7 @@ clarifications:
       - Should I return the numbers?
       - Is the length enough?
   - question: Does a sequence wrap around from the largest integer to the smallest?
-    answer: It doesn't wrap around. Make sure that `num - 1` and `num + 1` don't overflow.
+    answer: It doesn't wrap around. The numbers are between -1,000,000,000 and 1,000,000,000.
     phrasings:
       - What happens at the limits of the 32-bit range?
       - Do I have to worry about overflow?

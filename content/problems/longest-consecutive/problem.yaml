@@ -6,4 +6,4 @@ aliases: [Longest Consecutive Sequence, LeetCode 128, streak]
 signature: "longestConsecutive(nums: int[]) -> int"
 checker: exact
 complexity: {time: n, space: n}
-limits: {python_skips: 0, without: [library-sort]}
+limits: {python_skips: 0, followUpWithout: [library-sort]}

@@ -15,7 +15,7 @@ clarifications:
       - Should I return the elements?
       - What if there are several of the same length?
   - question: What range are the values in?
-    answer: There are 1 to 200,000 values between -1,000,000,000 and 1,000,000,000.
+    answer: There are 1 to 2,500 values between -10,000 and 10,000. As a follow-up, there may be 200,000 values of up to a billion.
     phrasings:
       - Are there negative numbers?
       - How big can it get?

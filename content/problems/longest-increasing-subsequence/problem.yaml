@@ -6,4 +6,4 @@ aliases: [LeetCode 300, lis, patience sorting, dp]
 signature: "longestIncreasing(nums: int[]) -> int"
 knownAs: lengthOfLIS
 checker: exact
-complexity: {time: n log n, space: n}
+complexity: {time: n log n, space: n, usual: n^2}

@@ -23,9 +23,14 @@ public final class Tests implements TestSuite {
         suite.edge("the string is a palindrome", "racecar");
         suite.edge("the first and the last letters of both alphabets", "AZazAZaz");
         suite.edge("equal letters are far apart", "abcdefga");
+        suite.edge("all 52 letters once", letters());
+        suite.edge("all 52 letters twice", letters().repeat(2));
+        suite.edge("all 52 letters three times", letters().repeat(3));
+        suite.edge("a letter appears 256 times", "a".repeat(256) + "Z".repeat(257));
         suite.random("few letters", 60, r -> input(r.word(r.between(1, 9), "abA")));
         suite.random("any letters", 30, r -> input(r.word(r.between(10, 60), letters())));
         suite.scale("many letters", sizesUpTo(200_000), Tests::many);
+        suite.extreme("one letter 199,999 times, then another", "z".repeat(LENGTH_MAX - 1) + "A");
     }
 
     private static String letters() {

@@ -27,12 +27,19 @@ public final class Tests implements TestSuite {
         suite.edge("the letters of a longer palindrome aren't adjacent", "axbyczbwa");
         suite.edge("uppercase and lowercase differ", "abBA");
         suite.edge("digits", "2002x1221");
+        suite.edge("the ends have the same hash code when read inward", "rnhtnbqhoswtgfzg");
+        suite.edge("the halves have the same hash code when read outward", "hqbnthnrgzfgtwso");
         suite.random("two letters", 60, r -> input(r.word(r.between(1, 14), "ab")));
         suite.random("three letters", 30, r -> input(r.word(r.between(5, 18), "abc")));
         suite.random("a palindrome inside", 20, Tests::hidden);
+        suite.random("a long palindrome with one letter changed", 30, Tests::flawed);
+        suite.random("palindromes that overlap", 30, Tests::overlapping);
         suite.scale("one letter", sizesUpTo(4_000), (r, n) -> input("a".repeat(n)));
         suite.scale("no long palindrome", sizesUpTo(4_000), Tests::interrupted);
         suite.extreme("a string with the same hash as its reverse", thueMorse(512));
+        suite.extreme("a long Thue-Morse string", thueMorse(2_048));
+        suite.extreme(
+                "a long palindrome at the very end", "abc".repeat(100) + "xy".repeat(100) + "x");
     }
 
     private static Input hidden(Rand r) {
@@ -55,6 +62,23 @@ public final class Tests implements TestSuite {
             text.append(Integer.bitCount(i) % 2 == 0 ? 'a' : 'b');
         }
         return text.toString();
+    }
+
+    private static Input flawed(Rand r) {
+        String half = r.word(r.between(8, 50), "abc");
+        var s = new StringBuilder(half).reverse().append(r.pick("", "a")).append(half);
+        s.setCharAt(r.between(0, s.length() - 1), 'd');
+        return input(s.toString());
+    }
+
+    /// Mirrors some of its end again and again.
+    private static Input overlapping(Rand r) {
+        var s = new StringBuilder(r.word(4, "abc"));
+        while (s.length() < 50) {
+            var end = new StringBuilder(s.substring(r.between(0, s.length() - 1)));
+            s.append(r.word(r.between(0, 1), "abc")).append(end.reverse());
+        }
+        return input(s.toString());
     }
 
     static void valid(String s) {

@@ -1,6 +1,6 @@
 clarifications:
   - question: How long can the text be?
-    answer: It has 1 to 100,000 characters, and they can be any printable ASCII characters.
+    answer: It has 1 to 100,000 lowercase letters. As a follow-up, it can contain any printable ASCII character.
     phrasings:
       - Can it be empty?
       - Which characters can it contain?
@@ -15,7 +15,7 @@ clarifications:
       - Is a third occurrence better?
       - Do I have to count the occurrences?
   - question: Is it case-sensitive?
-    answer: Compare the characters exactly, so a and A are different.
+    answer: Start with lowercase letters only. In the follow-up, a and A are different characters.
     phrasings:
       - Should I ignore case?
       - Are spaces and punctuation significant?

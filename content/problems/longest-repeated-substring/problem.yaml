@@ -2,7 +2,8 @@ name: Longest Repeated Substring
 difficulty: hard
 category: arrays-and-strings
 topics: [strings, suffix-array, string-matching]
-aliases: [Longest Duplicate Substring, LeetCode 1044, LeetCode 1062, lcp, rabin-karp, rolling hash, suffix automaton]
+aliases: [Longest Duplicate Substring, LeetCode 1044, lcp, rabin-karp, rolling hash, suffix automaton]
+similarTo: [LeetCode 1062]
 signature: "longestRepeated(text: string) -> string"
 knownAs: longestDupSubstring
 checker: exact

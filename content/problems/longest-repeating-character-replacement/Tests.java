@@ -28,9 +28,14 @@ public final class Tests implements TestSuite {
         suite.edge("two different letters in between", "AAXYAA", 1);
         suite.edge("the last letters of the alphabet", "YZZYZ", 1);
         suite.edge("many more replacements than letters", "QWERTY", LENGTH_MAX);
+        suite.edge(
+                "the best letter is the rarest one",
+                alphabet().substring(0, 25).repeat(5) + "ZAZZ",
+                1);
         suite.random("two letters", 40, r -> text(r, r.between(1, 12), "AB", 3));
         suite.random("four letters", 40, r -> text(r, r.between(3, 20), "ABYZ", 5));
         suite.random("all letters", 15, r -> text(r, r.between(20, 60), alphabet(), 12));
+        suite.random("runs of different lengths", 40, Tests::runs);
         suite.scale(
                 "many replacements",
                 sizesUpTo(LENGTH_MAX),
@@ -39,14 +44,24 @@ public final class Tests implements TestSuite {
                 "few replacements",
                 sizesUpTo(LENGTH_MAX),
                 (r, n) -> input(r.word(n, alphabet()), 9));
+        suite.extreme("the longest text, one letter differs", "A".repeat(LENGTH_MAX - 1) + "B", 0);
+        suite.extreme("70,000 replacements", alphabet().repeat(3_000), 70_000);
     }
 
     private static Input text(Rand r, int n, String letters, int replacementsMax) {
-        return input(r.word(n, letters), r.between(0, replacementsMax));
+        return input(r.word(n, letters), r.between(0, Math.min(n, replacementsMax)));
     }
 
     private static String alphabet() {
         return "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    }
+
+    private static Input runs(Rand r) {
+        var text = new StringBuilder();
+        for (int i = r.between(5, 16); i > 0; i--) {
+            text.append(r.word(1, "ABCZ").repeat(r.pick(1, 1, 1, 2, 3, 6)));
+        }
+        return input(text.toString(), r.between(1, 5));
     }
 
     static void valid(String text, int k) {
@@ -57,5 +72,9 @@ public final class Tests implements TestSuite {
                 text.chars().allMatch(letter -> letter >= 'A' && letter <= 'Z'),
                 "text has only the letters A to Z");
         require(k >= 0 && k <= LENGTH_MAX, "k is a number from 0 to 100,000, not " + k);
+    }
+
+    static void known(String text, int k) {
+        require(k <= text.length(), "What if k is larger than the length of the text?");
     }
 }

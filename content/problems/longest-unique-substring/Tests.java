@@ -29,9 +29,13 @@ public final class Tests implements TestSuite {
         suite.edge("the first and last of the characters allowed", " ~ ~ ~");
         suite.edge("every character allowed, twice", allCharacters() + allCharacters());
         suite.edge("quotes and backslashes", "\"\\\"'\\/");
+        suite.extreme(
+                "the longest run ends the longest text",
+                allCharacters().substring(1, 21).repeat(24_995) + "!!!!!" + allCharacters());
         suite.random("three characters", 40, r -> text(r, r.between(0, 10), 3));
         suite.random("six characters", 30, r -> text(r, r.between(5, 25), 6));
         suite.random("any character", 20, r -> text(r, r.between(20, 200), 95));
+        suite.random("long runs with a few repeats", 30, Tests::longRuns);
         suite.scale("the alphabet over and over", sizesUpTo(250_000), (r, n) -> cycles(n));
         suite.scale("any characters", sizesUpTo(250_000), (r, n) -> text(r, n, 95));
         suite.scale("equal characters", sizesUpTo(250_000), (r, n) -> input("a".repeat(n)));
@@ -53,6 +57,15 @@ public final class Tests implements TestSuite {
     private static Input cycles(int n) {
         String all = allCharacters();
         return input(all.repeat(n / all.length() + 1).substring(0, n));
+    }
+
+    private static Input longRuns(Rand r) {
+        int[] order = r.permutation(95);
+        var text = new StringBuilder();
+        for (int i = 0; i < 150; i++) {
+            text.append((char) (' ' + order[r.chance(0.02) ? r.between(0, 94) : i % 95]));
+        }
+        return input(text.toString());
     }
 
     static void valid(String text) {

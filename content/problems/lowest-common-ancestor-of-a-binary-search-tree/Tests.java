@@ -35,26 +35,38 @@ public final class Tests implements TestSuite {
         suite.edge("neither p nor q is in the tree", range(full, 15, 35));
         suite.edge("negative values", range(tree(-5, -8, -2), -9, -7));
         suite.edge("a range around 0", range(tree(0, -5, 5), -1, 1));
-        suite.edge("a product that overflows", range(tree(0, null, 65_536), 65_536, 65_536));
+        TreeValue overflows = tree(0, null, 65_536, null, 131_072);
+        suite.edge("a product that overflows", range(overflows, 65_536, 131_072));
         suite.edge(
                 "the smallest and the largest value",
                 range(tree(0, -VALUE_MAX, VALUE_MAX), -VALUE_MAX, VALUE_MAX));
         suite.edge("the largest value", range(tree(0, -VALUE_MAX, VALUE_MAX), 1, VALUE_MAX));
         suite.edge("the end of a chain", range(zigzag(9, depth -> closingIn(depth, 9)), -2, 0));
-        suite.random("small trees", 60, r -> around(r, r.between(1, 8), 12));
-        suite.random("larger trees", 30, r -> around(r, r.between(20, 60), 200));
+        suite.edge("a fork at the end of a long chain", range(forkedChain(70), 71, 73));
+        suite.edge("p is in the middle of a long chain", range(forkedChain(140), 70, 143));
+        suite.edge(
+                "values that begin with the same digits",
+                range(tree(11, 1, 111, null, null, 12), 1, 12));
+        suite.random("small trees", 60, r -> twoNodes(r, r.between(2, 8), 12));
+        suite.random("larger trees", 30, r -> twoNodes(r, r.between(20, 60), 200));
+        suite.random("any range", 20, r -> around(r, r.between(1, 20), 30));
+        suite.random("consecutive values near the bounds", 30, Tests::nearBound);
         suite.scale(
                 "the end of a chain to the left",
                 sizesUpTo(50_000),
-                (r, n) -> range(leftChain(n, depth -> -2 * depth), -2 * n, 3 - 2 * n));
+                (r, n) -> range(leftChain(n, depth -> -2 * depth), 2 - 2 * n, 4 - 2 * n));
         suite.scale(
                 "the end of a chain to the right",
                 sizesUpTo(50_000),
-                (r, n) -> range(rightChain(n, depth -> 2 * depth), 2 * n, 2 * n - 3));
+                (r, n) -> range(rightChain(n, depth -> 2 * depth), 2 * n - 2, 2 * n - 4));
         suite.scale(
                 "the end of a chain that closes in",
                 sizesUpTo(50_000),
-                (r, n) -> range(zigzag(n, depth -> closingIn(depth, n)), 1, -1));
+                (r, n) ->
+                        range(
+                                zigzag(n, depth -> closingIn(depth, n)),
+                                closingIn(n - 2, n),
+                                closingIn(n - 1, n)));
     }
 
     private static Input range(TreeValue root, int p, int q) {
@@ -77,6 +89,31 @@ public final class Tests implements TestSuite {
         return depth % 2 == 0 ? n - depth : depth - n;
     }
 
+    private static Input twoNodes(Rand r, int n, int valueMax) {
+        int[] values = r.distinctInts(n, -valueMax, valueMax);
+        int[] at = r.distinctInts(2, 0, n - 1);
+        return range(r.searchTree(values), values[at[0]], values[at[1]]);
+    }
+
+    /// A chain to the right from 1 to n. Below it is n + 2, with the children n + 1 and n + 3.
+    private static TreeValue forkedChain(int n) {
+        List<Integer> levels = new ArrayList<>();
+        for (int value = 1; value <= n; value++) {
+            levels.add(value);
+            levels.add(null);
+        }
+        levels.addAll(List.of(n + 2, n + 1, n + 3));
+        return tree(levels.toArray(Integer[]::new));
+    }
+
+    private static Input nearBound(Rand r) {
+        int n = r.between(10, 40);
+        int low = r.pick(-VALUE_MAX, VALUE_MAX - n + 1);
+        int[] values = r.distinctInts(n, low, low + n - 1);
+        int[] ends = r.distinctInts(2, low, low + n - 1);
+        return range(r.searchTree(values), ends[0], ends[1]);
+    }
+
     static void valid(TreeValue root, TreeValue p, TreeValue q) {
         int n = root.size();
         require(n >= 1 && n <= NODES_MAX, "the tree has 1 to 100,000 nodes, not " + n);
@@ -97,6 +134,13 @@ public final class Tests implements TestSuite {
                         .filter(Objects::nonNull)
                         .anyMatch(value -> value >= low && value <= high),
                 "the tree has a value between " + low + " and " + high);
+    }
+
+    static void known(TreeValue root, TreeValue p, TreeValue q) {
+        require(
+                root.levels().containsAll(p.levels()) && root.levels().containsAll(q.levels()),
+                "What if p and q aren't in the tree, and only mark a range of values?");
+        require(!p.levels().equals(q.levels()), "What if p and q are the same node?");
     }
 
     private static void requireSearchTree(List<Integer> levels) {

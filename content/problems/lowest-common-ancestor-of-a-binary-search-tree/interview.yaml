@@ -17,13 +17,13 @@ clarifications:
       - Do I have to cut off values outside the range?
       - Can the result have nodes outside the range?
   - question: Can p and q have the same value?
-    answer: They can be equal. Then the range has a single value, and it's in the tree.
+    answer: They're two different nodes. As a follow-up, they may be the same one.
     phrasings:
       - Are p and q always different?
       - What if both ends are the same?
 hints:
-  - In the first example, the root is 50, and the range goes from 25 to 38. On which side of the root are all the nodes you're looking for?
-  - When does the whole range lie on one side of a node, and when doesn't it?
+  - In the first example, the root is 50, and p and q are 30 and 40. On which side of the root are they?
+  - Think of the range of values from p to q. When does the whole range lie on one side of a node, and when doesn't it?
   - If a node is below the range, go right. If it's above the range, go left. What do you know about the first node that's inside the range?
   - Use the order of the search tree. Walk down from the root until you reach a value between both ends, and return that node. You don't need to visit anything else.
 followUps:

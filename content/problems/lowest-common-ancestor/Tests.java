@@ -60,8 +60,15 @@ public final class Tests implements TestSuite {
         suite.edge("a chain that turns at each node", Shapes.zigzag(7, depth -> 9 - depth), 4, 6);
         suite.edge("more than 64 levels down", Shapes.zigzag(90, depth -> depth), 70, 85);
         suite.edge("a fork more than 64 levels down", fork(80), 78, 79);
+        suite.edge("the answer is the largest number", tree(0, NUMBER_MAX, 1, 2, 3), 2, 3);
+        suite.edge(
+                "the answer is the smallest number",
+                tree(0, 1, -NUMBER_MAX, null, null, 2, 3),
+                2,
+                3);
         suite.random("small trees", 60, r -> nodesOf(r, any(r, r.between(1, 7), 9)));
         suite.random("larger trees", 30, r -> nodesOf(r, any(r, r.between(15, 60), NUMBER_MAX)));
+        suite.random("deep trees with few forks", 40, r -> nodesOf(r, thin(r, r.between(30, 250))));
         suite.scale(
                 "two arms from the root",
                 sizesUpTo(50_000),
@@ -71,6 +78,16 @@ public final class Tests implements TestSuite {
                 sizesUpTo(25_000),
                 (r, n) -> input(fork(n), n - 2, n - 1));
         suite.scale("a bushy tree", sizesUpTo(25_000), (r, n) -> nodesOf(r, any(r, n, NUMBER_MAX)));
+        suite.extreme(
+                "one node is far above the other",
+                Shapes.zigzag(20_000, depth -> depth),
+                19_999,
+                3);
+        suite.extreme(
+                "two late leaves among 70,000 nodes",
+                Shapes.filledTree(70_000, i -> i),
+                69_999,
+                69_000);
     }
 
     /// Two nodes of the tree at random.
@@ -129,6 +146,18 @@ public final class Tests implements TestSuite {
             }
         }
         return numbers;
+    }
+
+    private static TreeValue thin(Rand r, int n) {
+        int[] numbers = r.distinctInts(n + 1, -999, 999);
+        List<Integer> levels = new ArrayList<>(List.of(numbers[0]));
+        int next = 1;
+        while (next < n) {
+            levels.add(numbers[next++]);
+            Integer sibling = r.chance(0.03) ? Integer.valueOf(numbers[next++]) : null;
+            levels.add(levels.size() - r.between(0, 1), sibling);
+        }
+        return new TreeValue(levels);
     }
 
     static void valid(TreeValue root, int p, int q) {

@@ -1,8 +1,9 @@
-name: Lowest Common Ancestor
+name: Lowest Common Ancestor by Value
 difficulty: medium
 category: trees-and-graphs
 topics: [trees, depth-first-search, breadth-first-search, hash-map]
-aliases: [Lowest Common Ancestor of a Binary Tree, LeetCode 236, lca, dfs, binary lifting]
+aliases: [lca, dfs, binary lifting]
+followUpTo: lowest-common-ancestor-of-a-binary-tree
 signature: "lowestCommonAncestor(root: TreeNode, p: int, q: int) -> int"
 checker: exact
 complexity: {time: n, space: n, n: nodes}

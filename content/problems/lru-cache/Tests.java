@@ -7,6 +7,8 @@ public final class Tests implements TestSuite {
     private static final int CAPACITY_MAX = 100_000;
     private static final int CALLS_MAX = 200_000;
     private static final int NUMBER_MAX = 1_000_000_000;
+    private static final int KEY_MAX = 10_000;
+    private static final int VALUE_MAX = 100_000;
 
     @Override
     public void define(Suite suite) {
@@ -96,11 +98,16 @@ public final class Tests implements TestSuite {
                         "get 1000000000"));
         suite.edge(
                 "the capacity is larger than the number of calls",
-                cache(100_000, "put 1 10", "put 2 20", "get 1", "get 2", "get 3"));
+                cache(10_000, "put 1 10", "put 2 20", "get 1", "get 2", "get 3"));
+        suite.edge("key 10,000 and value 100,000", cache(1, "put 10000 100000", "get 10000"));
+        suite.edge("the largest capacity", cache(CAPACITY_MAX, "put 1 10", "get 1"));
+        suite.edge("one entry is read 1,000 times before an eviction", readOften());
         suite.random("few keys", 60, r -> calls(r, r.between(1, 4), r.between(5, 40), 6));
         suite.random("more keys", 20, r -> calls(r, r.between(5, 12), r.between(60, 150), 20));
+        suite.random("a larger cache, with every key read at the end", 20, Tests::readBack);
         suite.scale("hits all over the cache", sizesUpTo(200_000), Tests::hits);
         suite.scale("an eviction at every write", sizesUpTo(200_000), Tests::evictions);
+        suite.extreme("a cache of 10,000 entries overflows by one", overflow());
     }
 
     /// Calls written as `put 1 10` and `get 1`.
@@ -130,13 +137,13 @@ public final class Tests implements TestSuite {
         return input(cache.build());
     }
 
-    /// Half of the calls fill the cache, the others read from it at random.
+    /// One call in twenty fills the cache, and the others read from it at random.
     private static Input hits(Rand r, int n) {
-        int capacity = n / 2;
-        int[] keys = r.distinctInts(capacity, 0, NUMBER_MAX);
+        int capacity = n / 20;
+        int[] keys = r.distinctInts(capacity, 0, KEY_MAX);
         var cache = constructed(capacity);
         for (int key : keys) {
-            cache.call("put", key, r.between(0, NUMBER_MAX));
+            cache.call("put", key, r.between(0, VALUE_MAX));
         }
         for (int i = capacity; i < n; i++) {
             cache.call("get", keys[r.between(0, capacity - 1)]);
@@ -144,19 +151,52 @@ public final class Tests implements TestSuite {
         return input(cache.build());
     }
 
-    /// A quarter of the calls fill the cache; then new keys are written, with a read now and then.
+    /// Writes all keys in turn, more than the cache holds, with a read now and then.
     private static Input evictions(Rand r, int n) {
-        int capacity = n / 4;
-        int[] keys = r.distinctInts(n, 0, NUMBER_MAX);
+        int capacity = n / 32;
+        int[] keys = r.permutation(KEY_MAX + 1);
         var cache = constructed(capacity);
         for (int i = 0; i < n; i++) {
             if (i >= capacity && i % 4 == 0) {
-                cache.call("get", keys[i - r.between(1, capacity)]);
+                cache.call("get", keys[(i - r.between(1, capacity)) % keys.length]);
             } else {
-                cache.call("put", keys[i], r.between(0, NUMBER_MAX));
+                cache.call("put", keys[i % keys.length], r.between(0, VALUE_MAX));
             }
         }
         return input(cache.build());
+    }
+
+    private static Calls readOften() {
+        var cache = constructed(3).call("put", 1, 1).call("put", 2, 2).call("put", 3, 3);
+        for (int i = 0; i < 1_000; i++) {
+            cache.call("get", 1);
+        }
+        cache.call("get", 3).call("get", 2).call("put", 4, 4);
+        return cache.call("get", 1).call("get", 2).call("get", 3).build();
+    }
+
+    private static Input readBack(Rand r) {
+        int capacity = r.between(16, 40);
+        int[] keys = r.distinctInts(capacity + r.between(1, 9), 0, KEY_MAX);
+        var cache = constructed(capacity);
+        for (int key : keys) {
+            cache.call("put", key, r.pick(0, 65_535, 65_536, VALUE_MAX));
+            cache.call("get", r.pick(keys)).call("put", r.pick(keys), r.between(0, VALUE_MAX));
+        }
+        for (int key : keys) {
+            cache.call("get", key);
+        }
+        return input(cache.build());
+    }
+
+    /// The oldest entry is read just before the last key arrives.
+    private static Calls overflow() {
+        var cache = constructed(KEY_MAX);
+        for (int key = 0; key < KEY_MAX; key++) {
+            cache.call("put", key, key % 10);
+        }
+        cache.call("get", 0).call("put", KEY_MAX, 7);
+        return cache.call("get", 1).call("get", 0).call("get", 2).call("get", KEY_MAX).build();
     }
 
     static void valid(Calls cache) {
@@ -175,6 +215,17 @@ public final class Tests implements TestSuite {
                         number >= 0 && number <= NUMBER_MAX,
                         "keys and values lie between 0 and 1,000,000,000, not " + number);
             }
+        }
+    }
+
+    static void known(Calls cache) {
+        int capacity = ((Number) cache.constructor().getFirst()).intValue();
+        require(capacity <= 10_000, "What if the cache holds 100,000 entries?");
+        for (Calls.Call call : cache.calls()) {
+            require(
+                    call.intAt(0) <= KEY_MAX
+                            && (call.method().equals("get") || call.intAt(1) <= VALUE_MAX),
+                    "What if keys and values go up to a billion?");
         }
     }
 }

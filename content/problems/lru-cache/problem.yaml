@@ -8,3 +8,4 @@ constructor: "capacity: int"
 methods: ["get(key: int) -> int", "put(key: int, value: int)"]
 checker: exact
 complexity: {time: n, space: n, n: calls}
+limits: {python_skips: 0}

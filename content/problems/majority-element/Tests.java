@@ -26,8 +26,20 @@ public final class Tests implements TestSuite {
         suite.edge("large values", checksums(VALUE_MAX, -VALUE_MAX, VALUE_MAX));
         suite.random("few replicas", 50, r -> votes(r, r.between(1, 9), 3));
         suite.random("more replicas", 25, r -> votes(r, r.between(20, 60), 20));
+        suite.random(
+                "two neighboring values, a narrow win",
+                30,
+                r -> {
+                    int winner = r.pick(-VALUE_MAX + 1, -1, 0, 128, VALUE_MAX - 1);
+                    int half = r.between(4, 30);
+                    int[] checksums = blocks(winner, half + 1, winner + r.pick(-1, 1), half);
+                    r.shuffle(checksums);
+                    return checksums(checksums);
+                });
         suite.scale("the minority comes first", sizesUpTo(200_000), Tests::minorityFirst);
         suite.scale("in random order", sizesUpTo(200_000), (r, n) -> votes(r, n, VALUE_MAX));
+        suite.extreme("65,537 votes, then 65,536 for another value", blocks(1, 65_537, 2, 65_536));
+        suite.extreme("65,535 votes, then 65,536 for another value", blocks(1, 65_535, 2, 65_536));
     }
 
     /// The only argument is an array.
@@ -47,6 +59,12 @@ public final class Tests implements TestSuite {
         int[] checksums = r.distinctInts(n, -VALUE_MAX, VALUE_MAX);
         Arrays.fill(checksums, (n - 1) / 2, n, checksums[n - 1]);
         return checksums(checksums);
+    }
+
+    private static int[] blocks(int first, int firstVotes, int second, int secondVotes) {
+        int[] checksums = new int[firstVotes + secondVotes];
+        Arrays.setAll(checksums, i -> i < firstVotes ? first : second);
+        return checksums;
     }
 
     static void valid(int[] checksums) {

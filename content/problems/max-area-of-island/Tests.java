@@ -13,7 +13,13 @@ public final class Tests implements TestSuite {
         suite.edge("a square", rows(ints(1, 1), ints(1, 1)));
         suite.edge("a U", rows(ints(1, 0, 1), ints(1, 1, 1)));
         suite.edge("a lake", rows(ints(1, 1, 1), ints(1, 0, 1), ints(1, 1, 1)));
+        suite.extreme("the largest of 45,000 islands comes last", checkered(300));
+        suite.extreme("one island that winds up and down", winding(299));
         suite.random("small grids", 70, r -> grid(r, r.between(1, 7), r.between(1, 7), 0.55));
+        suite.random(
+                "ragged islands", 30, r -> grid(r, r.between(12, 22), r.between(12, 22), 0.58));
+        suite.random("wide grids", 5, r -> grid(r, r.between(1, 3), 300, 0.7));
+        suite.random("tall grids", 5, r -> grid(r, 300, r.between(1, 3), 0.7));
         suite.scale("only land", sizesUpTo(90_000), (r, n) -> grid(r, side(n), side(n), 1));
         suite.scale("many islands", sizesUpTo(90_000), (r, n) -> grid(r, side(n), side(n), 0.4));
     }
@@ -38,6 +44,27 @@ public final class Tests implements TestSuite {
                     "there are 1 to " + sideMax + " columns");
             require(row.length == grid[0].length, "all rows have the same length");
         }
+    }
+
+    private static Input checkered(int side) {
+        int[][] grid = new int[side][side];
+        for (int i = 0; i < side * side; i++) {
+            grid[i / side][i % side] = (i / side + i % side + 1) % 2;
+        }
+        grid[side - 1][side - 2] = 1;
+        return input((Object) grid);
+    }
+
+    /// Every other column is water, except at its top or its bottom in turn.
+    private static Input winding(int side) {
+        int[][] grid = new int[side][side];
+        for (int[] row : grid) {
+            Arrays.setAll(row, column -> 1 - column % 2);
+        }
+        for (int column = 1; column < side; column += 2) {
+            grid[column % 4 == 1 ? side - 1 : 0][column] = 1;
+        }
+        return input((Object) grid);
     }
 
     static void valid(int[][] grid) {

@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -44,6 +45,10 @@ public final class Tests implements TestSuite {
                 (r, n) -> input(r.ints(n, -CHANGE_MAX, CHANGE_MAX)));
         suite.scale("only losses", sizesUpTo(100_000), (r, n) -> input(r.ints(n, -CHANGE_MAX, -1)));
         suite.scale("mostly gains", doubling(COUNT_MAX / 8, 4), (r, n) -> input(r.ints(n, -1, 9)));
+        suite.extreme("a sum above a billion", thenTwo(110_000, 9_999, -1, 2));
+        suite.extreme(
+                "losses of more than a billion, then two gains", thenTwo(110_000, -9_999, 3, 4));
+        suite.extreme("a long series of small losses is worth bridging", bridge(3_000));
     }
 
     private static Input hours(Rand r, int n, int bound) {
@@ -52,6 +57,16 @@ public final class Tests implements TestSuite {
             Arrays.setAll(nums, i -> -Math.max(1, Math.abs(nums[i])));
         }
         return input(nums);
+    }
+
+    private static int[] thenTwo(int n, int value, int a, int b) {
+        return IntStream.range(0, n + 2).map(i -> i < n ? value : i == n ? a : b).toArray();
+    }
+
+    private static int[] bridge(int losses) {
+        int[] nums = thenTwo(losses + 1, -1, losses + 1, -1);
+        nums[0] = losses + 1;
+        return nums;
     }
 
     static void valid(int[] nums) {

@@ -29,6 +29,18 @@ public final class Tests implements TestSuite {
         suite.random("short series", 30, r -> series(r, r.between(1, 8), 10));
         suite.random("longer series", 15, r -> series(r, r.between(20, 60), 1_000));
         suite.random("large values", 10, r -> series(r, r.between(2, 30), VALUE_MAX));
+        suite.random(
+                "almost equal values",
+                30,
+                r -> input(r.ints(r.between(20, 60), 7, 9), r.between(2, 19)));
+        suite.scale(
+                "half of a series of small values",
+                sizesUpTo(200_000),
+                (r, n) -> input(r.ints(n, -10_000, 10_000), n / 2));
+        suite.extreme(
+                "a long window of the lowest small values",
+                Arrays.stream(new int[100_000]).map(zero -> -10_000).toArray(),
+                100_000);
         suite.scale(
                 "half of the series",
                 sizesUpTo(200_000),
@@ -37,6 +49,14 @@ public final class Tests implements TestSuite {
                 "a long window of the lowest values",
                 Arrays.stream(new int[6_000]).map(zero -> -2_000_000_000).toArray(),
                 6_000);
+        suite.extreme(
+                "the best sum is far below minus a billion",
+                Rand.seeded(1).ints(108_002, -10_000, -9_999),
+                108_000);
+        suite.extreme(
+                "large sums that differ only slightly",
+                Rand.seeded(2).ints(9_000, 9_990, 10_000),
+                7_001);
     }
 
     private static Input series(Rand r, int n, int bound) {
@@ -53,5 +73,12 @@ public final class Tests implements TestSuite {
         require(
                 k >= 1 && k <= values.length,
                 "k lies between 1 and the length of values, " + values.length);
+    }
+
+    static void known(int[] values, int k) {
+        require(
+                values.length <= 200_000
+                        && Arrays.stream(values).allMatch(value -> Math.abs(value) <= 10_000),
+                "What if the sums don't fit in 32 bits?");
     }
 }

@@ -15,7 +15,7 @@ clarifications:
       - Is the result always positive?
       - Can the result be below zero?
   - question: Do I get all values up front, or do they arrive as a stream?
-    answer: You get the whole array up front. It has 1 to 400,000 values and fits in memory.
+    answer: You get the whole array up front. It has 1 to 200,000 values and fits in memory.
     phrasings:
       - How big can it get?
       - Can it be empty?
@@ -26,7 +26,7 @@ clarifications:
       - Can k be zero?
       - What range is k in?
   - question: Could the sum overflow a 32-bit integer?
-    answer: Use a 64-bit integer. The sum can reach 8 × 10¹⁴.
+    answer: The sum fits in 32 bits. In the follow-up, it can reach 8 × 10¹⁴, so use a 64-bit integer.
     phrasings:
       - Do I need a long?
       - How large can the sum get?

@@ -28,10 +28,17 @@ public final class Tests implements TestSuite {
         suite.edge("the smallest product becomes the largest twice", ints(-1, 2, -3, 4, -5, 6, -7));
         suite.edge("large products", ints(10, 10, 10, -10, 10, 10, 10, -10, 10));
         suite.edge("a large odd product", ints(9, 9, 9, 9, 9, 9, 9, 9, 9, 5));
+        suite.edge("a product just below 2^31", ints(-10, 10, 10, 10, 5, 5, 5, 5, 7, 7, -7));
+        suite.edge(
+                "two large products that almost tie",
+                ints(9, 9, 9, 6, 10, 10, 10, 0, 5, 5, 5, 5, 7, 10, 10, 10));
         suite.random("small numbers", 60, r -> input(r.ints(r.between(1, 10), -3, 3)));
         suite.random("no zeros", 30, Tests::withoutZeros);
         suite.random("all numbers", 30, r -> input(r.ints(r.between(2, 9), -10, 10)));
+        suite.random("long runs of ones between other numbers", 40, Tests::sparse);
         suite.scale("mostly ones", sizesUpTo(LENGTH_MAX), Tests::mostlyOnes);
+        suite.extreme("two negative numbers at the ends of 100,000", farApart(1));
+        suite.extreme("only zeros between two negative numbers", farApart(0));
     }
 
     private static Input withoutZeros(Rand r) {
@@ -51,6 +58,22 @@ public final class Tests implements TestSuite {
             nums[r.between(0, n - 1)] = r.pick(-2, 2);
         }
         return input(nums);
+    }
+
+    private static Input sparse(Rand r) {
+        int[] nums = r.ints(r.between(20, 150), 1, 1);
+        for (int count = 0; count < 9; count++) {
+            nums[r.between(0, nums.length - 1)] = r.pick(-7, -3, -2, -1, -1, 0, 2, 5);
+        }
+        return input(nums);
+    }
+
+    private static int[] farApart(int between) {
+        int[] nums = new int[LENGTH_MAX];
+        for (int i = 0; i < LENGTH_MAX; i++) {
+            nums[i] = i == 0 || i == LENGTH_MAX - 1 ? -9 : between;
+        }
+        return nums;
     }
 
     static void valid(int[] nums) {

@@ -24,12 +24,21 @@ public final class Tests implements TestSuite {
                 ints(10_000, 10_000));
         suite.random("crowded jobs", 50, r -> jobs(r, r.between(1, 9), 8, 4, 20));
         suite.random("spread out jobs", 30, r -> jobs(r, r.between(6, 12), 30, 12, 100));
+        suite.random("crowded jobs at the latest times", 30, Tests::late);
+        suite.random("many overlapping jobs", 30, r -> jobs(r, r.between(20, 40), 12, 30, 10_000));
         suite.scale(
                 "long jobs",
                 sizesUpTo(100_000),
                 (r, n) -> jobs(r, n, 400_000_000, 500_000_000, 10_000));
         suite.scale("long jobs over many short ones", sizesUpTo(100_000), Tests::overChain);
         suite.extreme("many jobs fit", jobs(Rand.seeded(1), 20_000, 1_000_000, 60, 10_000));
+        suite.extreme("one long job just loses to 100 short ones", underOne(9_999, 100));
+        suite.extreme("one long job just beats 100 short ones", underOne(10_000, 99));
+        suite.extreme(
+                "the last of 70,000 simultaneous jobs pays most",
+                IntStream.range(0, 70_000).map(i -> 1).toArray(),
+                IntStream.range(0, 70_000).map(i -> 2).toArray(),
+                IntStream.range(0, 70_000).map(i -> i < 69_999 ? 1 : 2).toArray());
     }
 
     /// Each short job raises the best profit, so none of them can be dropped from the search.
@@ -48,6 +57,21 @@ public final class Tests implements TestSuite {
         int[] starts = r.ints(n, 1, startMax);
         int[] ends = Arrays.stream(starts).map(start -> start + r.between(1, longest)).toArray();
         return input(starts, ends, r.ints(n, 1, profitMax));
+    }
+
+    private static Input late(Rand r) {
+        int n = r.between(4, 12);
+        int[] starts = r.ints(n, 999_999_986, 999_999_996);
+        int[] ends = Arrays.stream(starts).map(start -> start + r.between(1, 4)).toArray();
+        return input(starts, ends, r.ints(n, 9_990, 10_000));
+    }
+
+    /// 100 jobs in a row, and one that lasts as long as all of them.
+    private static Input underOne(int longPay, int shortPay) {
+        return input(
+                IntStream.rangeClosed(0, 100).map(i -> Math.max(1, i)).toArray(),
+                IntStream.rangeClosed(0, 100).map(i -> i == 0 ? 101 : i + 1).toArray(),
+                IntStream.rangeClosed(0, 100).map(i -> i == 0 ? longPay : shortPay).toArray());
     }
 
     static void valid(int[] startTime, int[] endTime, int[] profit) {

@@ -16,6 +16,7 @@ public final class Tests implements TestSuite {
                 "the smallest and largest numbers",
                 both(ints(-LIMIT, -LIMIT), ints(LIMIT - 1, LIMIT)));
         suite.edge("an average just below the limit", both(ints(LIMIT - 1), ints(LIMIT)));
+        suite.edge("every pair of 40 arrays", everyPair(Rand.seeded(1), 40, 3));
         suite.random(
                 "many duplicates",
                 40,
@@ -30,7 +31,9 @@ public final class Tests implements TestSuite {
                         both(
                                 r.sortedInts(r.between(0, 12), -50, 50),
                                 r.sortedInts(r.between(1, 12), -50, 50)));
+        suite.random("every pair of a few arrays", 20, r -> everyPair(r, r.between(3, 6), 30));
         suite.scale("two long arrays and many short ones", sizesUpTo(160_000), Tests::uneven);
+        suite.extreme("a long array of equal numbers and many tiny ones", plateau());
     }
 
     private static final int LIMIT = 1_000_000;
@@ -47,6 +50,30 @@ public final class Tests implements TestSuite {
                 arrays, i -> r.sortedInts(i == 1 ? n * 3 / 4 : i == 2 ? n / 4 : 1, -LIMIT, LIMIT));
         int[][] pairs = new int[n / 8 * 2][];
         Arrays.setAll(pairs, i -> i % 2 == 0 ? ints(1, 3 + i / 2) : ints(2, 1));
+        return input(arrays, pairs);
+    }
+
+    /// The arrays cover different ranges, and the second is empty.
+    private static Input everyPair(Rand r, int n, int longest) {
+        int[][] arrays = new int[n][];
+        for (int i = 0; i < n; i++) {
+            int low = r.pick(-LIMIT, -50, 0, LIMIT - 100);
+            int length = i == 1 ? 0 : r.between(1, longest);
+            arrays[i] = r.sortedInts(length, low, low + r.pick(2, 100));
+        }
+        int[][] pairs =
+                IntStream.range(0, n * n)
+                        .filter(i -> i / n != i % n)
+                        .mapToObj(i -> ints(i / n, i % n))
+                        .toArray(int[][]::new);
+        return input(arrays, pairs);
+    }
+
+    private static Input plateau() {
+        int[][] arrays = new int[15_001][];
+        Arrays.setAll(arrays, i -> i == 15_000 ? new int[140_000] : new int[i % 3]);
+        int[][] pairs = new int[15_000][];
+        Arrays.setAll(pairs, i -> i % 2 == 0 ? ints(i, 15_000) : ints(15_000, i));
         return input(arrays, pairs);
     }
 

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -52,13 +53,20 @@ public final class Tests implements TestSuite {
                         ints(TIME_MAX - 9, TIME_MAX - 6),
                         ints(TIME_MAX - 7, TIME_MAX - 4),
                         ints(TIME_MAX - 4, TIME_MAX - 2)));
+        suite.edge("two late meetings overlap", given(ints(999_998, 1_000_000), ints(1, 999_999)));
+        suite.edge(
+                "times that are 65,536 apart",
+                given(ints(1, 3), ints(65_537, 65_539), ints(131_073, 131_075), ints(2, 65_537)));
+        suite.extreme("the same meeting 70,000 times", repeated(70_000, 0));
+        suite.extreme("30,000 meetings back to back", repeated(30_000, 1));
         suite.random("short meetings", 40, r -> meetings(r, r.between(1, 10), 24, 3));
         suite.random("long meetings", 40, r -> meetings(r, r.between(2, 12), 24, 15));
         suite.random("more meetings", 15, r -> meetings(r, r.between(20, 50), 200, 60));
+        suite.random("crowded hours", 30, r -> meetings(r, r.between(30, 60), 12, 4));
         suite.scale(
                 "meetings at any time",
                 sizesUpTo(MEETINGS_MAX),
-                (r, n) -> meetings(r, n, TIME_MAX, TIME_MAX));
+                (r, n) -> meetings(r, n, 1_000_000, 1_000_000));
         suite.scale("all meetings overlap", sizesUpTo(MEETINGS_MAX), Tests::overlapping);
     }
 
@@ -74,8 +82,15 @@ public final class Tests implements TestSuite {
     private static Input overlapping(Rand r, int n) {
         int[][] meetings = new int[n][];
         for (int i = 0; i < n; i++) {
-            meetings[i] = ints(r.between(0, TIME_MAX / 2), r.between(TIME_MAX / 2 + 1, TIME_MAX));
+            meetings[i] = ints(r.between(0, 500_000), r.between(500_001, 1_000_000));
         }
+        return given(meetings);
+    }
+
+    /// Meetings of length 1, each `step` earlier than the one before.
+    private static Input repeated(int n, int step) {
+        int[][] meetings = new int[n][];
+        Arrays.setAll(meetings, i -> ints((n - i) * step, (n - i) * step + 1));
         return given(meetings);
     }
 
@@ -89,5 +104,12 @@ public final class Tests implements TestSuite {
                     0 <= meeting[0] && meeting[0] < meeting[1] && meeting[1] <= TIME_MAX,
                     "0 ≤ start < end ≤ 1,000,000,000, unlike " + meeting[0] + " and " + meeting[1]);
         }
+    }
+
+    static void known(int[][] intervals) {
+        require(intervals.length > 0, "What if there are no meetings?");
+        require(
+                Arrays.stream(intervals).allMatch(meeting -> meeting[1] <= 1_000_000),
+                "What if the times go up to a billion?");
     }
 }

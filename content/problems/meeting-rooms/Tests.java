@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import onsite.tests.*;
 
@@ -41,10 +42,23 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "the earliest and the latest time",
                 given(ints(TIME_MAX - 1, TIME_MAX), ints(0, 1)));
+        suite.edge("two late meetings overlap", given(ints(999_998, 1_000_000), ints(1, 999_999)));
+        suite.edge("meetings that are 65,536 apart", given(ints(65_536, 65_538), ints(0, 2)));
+        suite.edge(
+                "two long meetings overlap by 1",
+                given(ints(500_001, 1_000_000), ints(0, 500_002)));
+        suite.edge(
+                "the last possible meeting twice",
+                given(ints(999_999, 1_000_000), ints(999_999, 1_000_000)));
         suite.random("a few meetings", 50, r -> given(r.intervals(r.between(1, 5), 0, 24, 5)));
         suite.random("meetings without conflict", 30, r -> apart(r, r.between(2, 12)));
         suite.random("meetings with one conflict", 30, r -> oneConflict(r, r.between(2, 12)));
+        suite.random("many meetings with one conflict", 30, r -> oneConflict(r, r.between(30, 60)));
         suite.scale("a full calendar", sizesUpTo(MEETINGS_MAX), Tests::partlySorted);
+        suite.extreme("a full calendar in which only the latest two overlap", lateConflict(34_000));
+        suite.extreme(
+                "the same meeting 65,536 times",
+                given(Collections.nCopies(65_536, ints(0, 9)).toArray(int[][]::new)));
     }
 
     private static Input partlySorted(Rand r, int n) {
@@ -83,6 +97,13 @@ public final class Tests implements TestSuite {
         return meetings;
     }
 
+    private static Input lateConflict(int n) {
+        int[][] meetings = new int[n][];
+        Arrays.setAll(meetings, i -> ints(2 * i, 2 * i + (i == n - 2 ? 3 : 2)));
+        Rand.seeded(1).shuffle(meetings);
+        return given(meetings);
+    }
+
     static void valid(int[][] intervals) {
         require(
                 intervals.length <= MEETINGS_MAX,
@@ -93,5 +114,11 @@ public final class Tests implements TestSuite {
                     0 <= meeting[0] && meeting[0] < meeting[1] && meeting[1] <= TIME_MAX,
                     "0 ≤ start < end ≤ 1,000,000,000, unlike " + meeting[0] + " and " + meeting[1]);
         }
+    }
+
+    static void known(int[][] intervals) {
+        require(
+                Arrays.stream(intervals).allMatch(meeting -> meeting[1] <= 1_000_000),
+                "What if the times go up to a billion?");
     }
 }

@@ -6,6 +6,7 @@ import onsite.tests.*;
 public final class Tests implements TestSuite {
     private static final int WINDOWS_MAX = 100_000;
     private static final int MINUTE_MAX = 1_000_000_000;
+    private static final int KNOWN_MAX = 10_000;
 
     @Override
     public void define(Suite suite) {
@@ -36,14 +37,22 @@ public final class Tests implements TestSuite {
                 windows("1-20 5-6 8-10 15-16 21-22"));
         suite.edge("the order by text is not the order by time", windows("100-101 9-12 20-30"));
         suite.edge("the whole range of time", windows("0-1 999999999-1000000000 1-2"));
+        suite.edge("a window without length", windows("3-3"));
+        suite.edge("windows without length, apart and inside", windows("1-4 0-0 2-2 5-5"));
+        suite.edge("windows without length at both ends of another", windows("4-4 1-4 1-1"));
+        suite.edge("up to minute 10,000", windows("0-1 9999-10000 10000-10000"));
+        suite.edge("one window covers all minutes", windows("9999-10000 0-10000 0-0 5000-5001"));
         suite.random("crowded", 60, r -> input((Object) r.intervals(r.between(1, 8), 0, 20, 6)));
         suite.random("sparse", 20, r -> input((Object) r.intervals(r.between(5, 40), 0, 200, 8)));
         suite.random(
                 "long times",
                 10,
-                r -> input((Object) r.intervals(r.between(2, 12), 0, MINUTE_MAX, 200_000_000)));
-        suite.scale("groups of three", sizesUpTo(50_000), Tests::groups);
+                r -> input((Object) r.intervals(r.between(2, 12), 0, KNOWN_MAX, 2_000)));
+        suite.random("long windows over many short ones", 30, Tests::covered);
+        suite.scale("groups of five", sizesUpTo(50_000), Tests::groups);
         suite.scale("one chain", sizesUpTo(50_000), Tests::chain);
+        suite.extreme("the same window 65,536 times", copies(65_536));
+        suite.extreme("40,000 very long windows", veryLong(40_000));
     }
 
     /// Windows written `start-end`, with a space between them, as the only argument.
@@ -58,12 +67,11 @@ public final class Tests implements TestSuite {
                                 .toArray(int[][]::new));
     }
 
-    /// Every three windows overlap in some way, and there is a gap before the next three.
+    /// Five equal windows in each minute, so that as many as possible stay apart.
     private static Input groups(Rand r, int n) {
         int[][] windows = new int[n][];
         for (int i = 0; i < n; i++) {
-            int base = i / 3 * 20;
-            windows[i] = ints(base + r.between(0, 8), base + r.between(10, 18));
+            windows[i] = ints(i / 5, i / 5);
         }
         r.shuffle(windows);
         return input((Object) windows);
@@ -73,9 +81,31 @@ public final class Tests implements TestSuite {
     private static Input chain(Rand r, int n) {
         int[][] windows = new int[n][];
         for (int i = 0; i < n; i++) {
-            windows[i] = ints(10 * i, 10 * i + r.between(10, 12));
+            windows[i] = ints(i / 6, i / 6 + r.between(1, 3));
         }
         r.shuffle(windows);
+        return input((Object) windows);
+    }
+
+    private static Input copies(int n) {
+        int[][] windows = new int[n + 1][];
+        Arrays.setAll(windows, i -> i < n ? ints(1, 3) : ints(5, 6));
+        return input((Object) windows);
+    }
+
+    private static Input veryLong(int n) {
+        int[][] windows = new int[n][];
+        Arrays.setAll(windows, i -> ints(i % 100, KNOWN_MAX - i / 100));
+        Rand.seeded(1).shuffle(windows);
+        return input((Object) windows);
+    }
+
+    private static Input covered(Rand r) {
+        int[][] windows = new int[r.between(15, 40)][];
+        for (int i = 0; i < windows.length; i++) {
+            int start = r.between(0, 100);
+            windows[i] = ints(start, start + (r.chance(0.1) ? r.between(20, 50) : r.between(0, 2)));
+        }
         return input((Object) windows);
     }
 
@@ -89,7 +119,14 @@ public final class Tests implements TestSuite {
             require(
                     0 <= window[0] && window[1] <= MINUTE_MAX,
                     "starts and ends lie between 0 and 1,000,000,000, not as in " + shown);
-            require(window[0] < window[1], "each window starts before it ends, not as " + shown);
+            require(window[0] <= window[1], "no window ends before it starts, unlike " + shown);
         }
+    }
+
+    static void known(int[][] windows) {
+        require(windows.length > 0, "What if the list is empty?");
+        require(
+                Arrays.stream(windows).allMatch(window -> window[1] <= KNOWN_MAX),
+                "What if the times go up to a billion?");
     }
 }

@@ -10,7 +10,7 @@ clarifications:
       - Are there duplicates?
       - Can the same window appear twice?
   - question: How many windows are there?
-    answer: There are up to 100,000. If there are none, return an empty list.
+    answer: There are 1 to 100,000 windows.
     phrasings:
       - Can it be empty?
       - How big can it get?

@@ -5,5 +5,5 @@ topics: [arrays, intervals, sorting]
 aliases: [LeetCode 56, overlapping intervals, sweep line]
 signature: "mergeIntervals(windows: int[][]) -> int[][]"
 knownAs: merge
-checker: exact
+checker: unordered
 complexity: {time: n log n, space: n}

@@ -6,7 +6,8 @@ import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int NODES_MAX = 150_000;
-    private static final int SECOND_MAX = 86_399;
+    private static final int VALUE_MAX = 1_000_000_000;
+    private static final int KNOWN_MAX = 10_000;
 
     @Override
     public void define(Suite suite) {
@@ -32,9 +33,11 @@ public final class Tests implements TestSuite {
                 "seven lists",
                 lists(list(7), list(6), list(5), list(4), list(1), list(3), list(2)));
         suite.edge("10 comes after 9", lists(list(9, 100), list(10)));
+        suite.edge("negative values", lists(list(-3, -1, 2), list(-2, -1, 0)));
+        suite.edge("0 and 10,000", lists(list(0, KNOWN_MAX), list(0, KNOWN_MAX)));
         suite.edge(
-                "the first and last second of the day",
-                lists(list(0, SECOND_MAX), list(0, SECOND_MAX)));
+                "the smallest and largest values",
+                lists(list(-VALUE_MAX, VALUE_MAX), list(0, VALUE_MAX)));
         suite.edge(
                 "100 lists of one node",
                 lists(
@@ -43,11 +46,14 @@ public final class Tests implements TestSuite {
                                 .toArray(ListValue[]::new)));
         suite.random("few short lists", 40, r -> logs(r, r.between(0, 5), r.between(0, 8), 9));
         suite.random("more lists", 20, r -> logs(r, r.between(1, 12), r.between(5, 50), 60));
+        suite.random("many lists with equal values", 20, r -> logs(r, r.between(13, 70), 120, 3));
         suite.scale(
                 "lists of two nodes on average",
                 sizesUpTo(37_500),
-                (r, n) -> logs(r, n / 2, n, SECOND_MAX));
-        suite.scale("nine lists", sizesUpTo(37_500), (r, n) -> logs(r, 9, n, SECOND_MAX));
+                (r, n) -> logs(r, n / 2, n, KNOWN_MAX));
+        suite.scale("nine lists", sizesUpTo(37_500), (r, n) -> logs(r, 9, n, KNOWN_MAX));
+        suite.extreme("very many equal lists", equalLists(0, 0));
+        suite.extreme("very many equal lists, then a smaller value", equalLists(7, 1));
     }
 
     private static Input lists(ListValue... lists) {
@@ -55,10 +61,10 @@ public final class Tests implements TestSuite {
     }
 
     /// n nodes, each in one of k lists.
-    private static Input logs(Rand r, int k, int n, int last) {
+    private static Input logs(Rand r, int k, int n, int bound) {
         int[][] logs = new int[k][0];
         if (k > 0) {
-            int[] seconds = r.sortedInts(n, 0, last);
+            int[] values = r.sortedInts(n, 0, bound);
             int[] owners = r.ints(n, 0, k - 1);
             int[] lengths = new int[k];
             for (int owner : owners) {
@@ -66,26 +72,44 @@ public final class Tests implements TestSuite {
             }
             Arrays.setAll(logs, i -> new int[lengths[i]]);
             for (int i = n - 1; i >= 0; i--) {
-                logs[owners[i]][--lengths[owners[i]]] = seconds[i];
+                logs[owners[i]][--lengths[owners[i]]] = values[i];
             }
         }
         return lists(Arrays.stream(logs).map(Values::list).toArray(ListValue[]::new));
+    }
+
+    private static Input equalLists(int value, int last) {
+        ListValue[] lists = new ListValue[120_000];
+        Arrays.fill(lists, list(value));
+        lists[lists.length - 1] = list(last);
+        return lists(lists);
     }
 
     static void valid(ListValue[] lists) {
         require(lists.length <= NODES_MAX, "there are 0 to 150,000 lists");
         int n = 0;
         for (ListValue list : lists) {
-            int[] seconds = list.values();
-            n += seconds.length;
+            int[] values = list.values();
+            n += values.length;
             require(n <= NODES_MAX, "the lists have 0 to 150,000 nodes in all");
             require(list.cycle() < 0, "no list has a cycle");
-            requireAll(seconds, 0, SECOND_MAX, "lists");
-            for (int i = 1; i < seconds.length; i++) {
+            requireAll(values, -VALUE_MAX, VALUE_MAX, "lists");
+            for (int i = 1; i < values.length; i++) {
                 require(
-                        seconds[i - 1] <= seconds[i],
-                        "each list ascends, but " + seconds[i] + " follows " + seconds[i - 1]);
+                        values[i - 1] <= values[i],
+                        "each list ascends, but " + values[i] + " follows " + values[i - 1]);
             }
+        }
+    }
+
+    static void known(ListValue[] lists) {
+        for (ListValue list : lists) {
+            require(
+                    Arrays.stream(list.values()).allMatch(value -> value >= 0),
+                    "What if a value is negative?");
+            require(
+                    Arrays.stream(list.values()).allMatch(value -> value <= KNOWN_MAX),
+                    "What if the values go up to a billion?");
         }
     }
 }

@@ -1,12 +1,14 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int NUMBERS_MAX = 100_000;
     private static final int LEAST = Integer.MIN_VALUE;
     private static final int GREATEST = Integer.MAX_VALUE;
+    private static final int KNOWN_MAX = 1_000_000_000;
 
     @Override
     public void define(Suite suite) {
@@ -40,11 +42,32 @@ public final class Tests implements TestSuite {
                 ints(-2_000_000_000, 1_500_000_000, 0, 0),
                 2,
                 ints(-1_500_000_000, 2_000_000_000));
+        suite.edge(
+                "a billion and its opposite in both",
+                ints(-KNOWN_MAX, KNOWN_MAX, 0, 0),
+                2,
+                ints(-KNOWN_MAX, KNOWN_MAX));
+        suite.edge(
+                "large numbers that differ by one",
+                ints(KNOWN_MAX - 3, KNOWN_MAX - 1, 0, 0),
+                2,
+                ints(KNOWN_MAX - 2, KNOWN_MAX));
         suite.random("many equal numbers", 60, r -> runs(r, 6, 4));
         suite.random("few equal numbers", 20, r -> runs(r, 30, 200));
-        suite.random("large numbers", 10, r -> runs(r, 15, GREATEST));
+        suite.random("large numbers", 10, r -> runs(r, 15, KNOWN_MAX));
+        suite.random("one is much longer, with many zeros", 30, Tests::lopsided);
         suite.scale("the second is smaller", sizesUpTo(200_000), (r, n) -> batch(r, n, 5, 0));
         suite.scale("mixed", sizesUpTo(200_000), (r, n) -> batch(r, n, 0, 0));
+        suite.extreme(
+                "one small number before the most equal ones",
+                IntStream.rangeClosed(0, NUMBERS_MAX).map(i -> i < NUMBERS_MAX ? 7 : 0).toArray(),
+                NUMBERS_MAX,
+                ints(-1));
+        suite.extreme(
+                "the most zeros before one number",
+                Arrays.copyOf(ints(1), NUMBERS_MAX + 1),
+                1,
+                new int[NUMBERS_MAX]);
     }
 
     private static Input runs(Rand r, int longest, int bound) {
@@ -57,17 +80,24 @@ public final class Tests implements TestSuite {
     private static Input batch(Rand r, int n, int lowOfFirst, int lowOfSecond) {
         int[] first = r.sortedInts(n / 2, lowOfFirst, lowOfFirst + 4);
         int[] second = r.sortedInts(n / 2, lowOfSecond, lowOfSecond + 4);
-        return input(withRoom(r, first, second, 9), n / 2, second);
+        return input(Arrays.copyOf(first, n / 2 * 2), n / 2, second);
     }
 
     private static int[] withRoom(Rand r, int[] numbers, int[] second, int bound) {
         int[] first = Arrays.copyOf(numbers, numbers.length + second.length);
-        if (r.chance(0.5)) {
+        if (r.chance(0.15)) {
             for (int i = numbers.length; i < first.length; i++) {
                 first[i] = r.between(-bound, bound);
             }
         }
         return first;
+    }
+
+    private static Input lopsided(Rand r) {
+        int[] lengths = {r.between(1, 3), r.between(20, 80)};
+        r.shuffle(lengths);
+        int[] first = Arrays.copyOf(r.sortedInts(lengths[0], -3, 3), lengths[0] + lengths[1]);
+        return input(first, lengths[0], r.sortedInts(lengths[1], -3, 3));
     }
 
     static void valid(int[] first, int count, int[] second) {
@@ -93,5 +123,19 @@ public final class Tests implements TestSuite {
                     numbers[i - 1] <= numbers[i],
                     name + " ascends, but " + numbers[i] + " follows " + numbers[i - 1]);
         }
+    }
+
+    static void known(int[] first, int count, int[] second) {
+        require(first.length > 0, "What if both arrays are empty?");
+        require(
+                Arrays.stream(first, count, first.length).allMatch(value -> value == 0),
+                "What if the free space holds leftover values instead of zeros?");
+        require(
+                isWithinABillion(first) && isWithinABillion(second),
+                "What if the values can be any 32-bit integer?");
+    }
+
+    private static boolean isWithinABillion(int[] values) {
+        return Arrays.stream(values).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX);
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: What's in the free space at the end of first?
-    answer: It can contain anything, even numbers that look like real values. Ignore them.
+    answer: It's filled with zeros. But 0 can also be a real value, so go by count.
     phrasings:
       - Are the extra elements always zero?
       - Can I tell the free space by its values?
@@ -15,7 +15,7 @@ clarifications:
       - Does the merge have to be stable?
       - Which one comes first if two values are equal?
   - question: How many values are there?
-    answer: Each array holds up to 100,000 values. Either one can be empty, or both.
+    answer: Each array holds up to 100,000 values. Either one can be empty.
     phrasings:
       - Can it be empty?
       - Can count be zero?

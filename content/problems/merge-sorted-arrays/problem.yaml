@@ -7,4 +7,4 @@ signature: "merge(first: int[], count: int, second: int[]) -> void"
 answer: first
 checker: exact
 complexity: {time: n, space: "1", n: numbers in both arrays}
-limits: {python_skips: 0, without: [library-sort, extra-memory]}
+limits: {python_skips: 0, followUpWithout: [library-sort, extra-memory]}

@@ -19,11 +19,19 @@ public final class Tests implements TestSuite {
                 "equal values in the target",
                 rows(ints(5, 1, 1), ints(5, 1, 1), ints(1, 5, 1)),
                 ints(5, 5, 5));
+        suite.edge(
+                "a value of 1,000 beside a smaller one",
+                rows(ints(5, 4, 1000), ints(4, 1000, 5), ints(5, 5, 1)),
+                ints(5, 5, 5));
         suite.random(
                 "small values", 80, r -> input(triplets(r, r.between(1, 8), 4), r.ints(3, 2, 4)));
+        suite.random("values close to the target's", 50, Tests::close);
         suite.scale(
                 "only the last triplet decides", sizesUpTo(100_000), (r, n) -> late(r, n, 1000));
         suite.scale("one value is missing", sizesUpTo(50_000), (r, n) -> late(r, n, 999));
+        int[][] copies = IntStream.range(0, 256).mapToObj(i -> ints(7, 8, 9)).toArray(int[][]::new);
+        suite.extreme("256 copies of the target", copies, ints(7, 8, 9));
+        suite.extreme("the useful triplets have the smallest sums", hidden(), ints(500, 500, 500));
     }
 
     private static int[][] triplets(Rand r, int n, int high) {
@@ -37,6 +45,31 @@ public final class Tests implements TestSuite {
         }
         triplets[n - 1][2] = last;
         return input(triplets, ints(1000, 1000, 1000));
+    }
+
+    private static Input close(Rand r) {
+        int[] target = IntStream.range(0, 3).map(i -> r.pick(2, 11, 128, 256, 512, 999)).toArray();
+        int[][] triplets = new int[r.between(4, 10)][];
+        for (int i = 0; i < triplets.length; i++) {
+            triplets[i] =
+                    IntStream.of(target).map(t -> r.pick(1, t - 1, t, t, t + 1, 1000)).toArray();
+        }
+        return input(triplets, target);
+    }
+
+    /// All others match the target in one value but are too large in another, or just miss it.
+    private static int[][] hidden() {
+        int[][] triplets = new int[300][3];
+        for (int i = 0; i < triplets.length; i++) {
+            int[] values =
+                    i / 3 == 50
+                            ? ints(500, 1, 1)
+                            : i % 2 == 0 ? ints(500, 501, i + 2) : ints(499, 499, i + 2);
+            for (int j = 0; j < 3; j++) {
+                triplets[i][(i + j) % 3] = values[j];
+            }
+        }
+        return triplets;
     }
 
     static void valid(int[][] triplets, int[] target) {

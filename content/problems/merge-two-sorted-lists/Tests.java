@@ -1,11 +1,13 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int NODES_MAX = 100_000;
     private static final int VALUE_MAX = 999;
+    private static final int KNOWN_MAX = 100;
 
     @Override
     public void define(Suite suite) {
@@ -36,9 +38,15 @@ public final class Tests implements TestSuite {
                 "1,000 nodes and one in the middle",
                 list(IntStream.rangeClosed(-500, 499).toArray()),
                 list(0));
+        suite.edge("-100 and 100", list(-KNOWN_MAX, KNOWN_MAX), list(-KNOWN_MAX, KNOWN_MAX));
+        suite.edge(
+                "every value in both lists",
+                list(IntStream.rangeClosed(-KNOWN_MAX, KNOWN_MAX).toArray()),
+                list(IntStream.rangeClosed(-KNOWN_MAX, KNOWN_MAX).toArray()));
+        suite.extreme("90,000 equal values", list(new int[70_000]), list(new int[20_000]));
         suite.random("short lists", 40, r -> queues(r, r.between(0, 6), r.between(0, 6), 4));
         suite.random("longer lists", 20, r -> queues(r, r.between(5, 40), r.between(5, 40), 60));
-        suite.scale("mixed", sizesUpTo(100_000), (r, n) -> queues(r, n / 2, n / 2, VALUE_MAX));
+        suite.scale("mixed", sizesUpTo(100_000), (r, n) -> queues(r, n / 2, n / 2, KNOWN_MAX));
         suite.scale("one after the other", sizesUpTo(100_000), Tests::oneAfterTheOther);
     }
 
@@ -49,7 +57,7 @@ public final class Tests implements TestSuite {
     /// All nodes of the second list come behind those of the first.
     private static Input oneAfterTheOther(Rand r, int n) {
         return input(
-                list(r.sortedInts(n / 2, -VALUE_MAX, -1)), list(r.sortedInts(n / 2, 0, VALUE_MAX)));
+                list(r.sortedInts(n / 2, -KNOWN_MAX, -1)), list(r.sortedInts(n / 2, 0, KNOWN_MAX)));
     }
 
     static void valid(ListValue first, ListValue second) {
@@ -67,5 +75,15 @@ public final class Tests implements TestSuite {
                     values[i - 1] <= values[i],
                     name + " ascends, but " + values[i] + " follows " + values[i - 1]);
         }
+    }
+
+    static void known(ListValue first, ListValue second) {
+        require(
+                isSmall(first) && isSmall(second),
+                "What if you don't know the range of the values?");
+    }
+
+    private static boolean isSmall(ListValue list) {
+        return Arrays.stream(list.values()).allMatch(value -> Math.abs(value) <= KNOWN_MAX);
     }
 }

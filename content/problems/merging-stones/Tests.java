@@ -1,5 +1,7 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -31,10 +33,23 @@ public final class Tests implements TestSuite {
         suite.random("by fours and fives", 15, r -> withRoom(r, r.between(4, 5)));
         suite.random(
                 "any number of files", 20, r -> files(r, r.between(1, 8), r.between(2, 5), 50));
+        suite.random("up to 29 piles, large k", 40, Tests::largeK);
         suite.scale(
                 "by twos, many",
                 doubling(FILES_MAX / 16, 5),
-                (r, n) -> input(r.ints(n, BLOCKS_MAX / 2, BLOCKS_MAX), 2));
+                (r, n) -> input(r.ints(n, 50, 100), 2));
+        suite.extreme("many large files", Rand.seeded(60).ints(60, BLOCKS_MAX / 2, BLOCKS_MAX), 2);
+        suite.extreme(
+                "30 piles of 100 stones", IntStream.generate(() -> 100).limit(30).toArray(), 2);
+        suite.extreme("30 piles at once", Rand.seeded(1).ints(30, 1, 100), K_MAX);
+        suite.extreme("30 piles can't be merged by threes", Rand.seeded(2).ints(30, 1, 100), 3);
+        suite.extreme("small and large piles by twos", uneven(Rand.seeded(3), 30, 2));
+        suite.extreme("small and large piles by threes", uneven(Rand.seeded(4), 29, 3));
+        suite.extreme("small and large piles by fours", uneven(Rand.seeded(5), 28, 4));
+        suite.extreme(
+                "the last pile outweighs all others",
+                IntStream.range(0, 30).map(i -> i < 29 ? 1 : 100).toArray(),
+                2);
     }
 
     private static Input files(Rand r, int n, int k, int blocksMax) {
@@ -45,11 +60,29 @@ public final class Tests implements TestSuite {
         return files(r, r.between(1, 2) * (k - 1) + 1, k, 20);
     }
 
+    private static Input largeK(Rand r) {
+        int k = r.between(4, 15);
+        return uneven(r, r.between(2, Math.min(4, 29 / (k - 1))) * (k - 1) + 1, k);
+    }
+
+    private static Input uneven(Rand r, int n, int k) {
+        int[] stones = new int[n];
+        Arrays.setAll(stones, i -> r.between(1, r.pick(3, 20, 100)));
+        return input(stones, k);
+    }
+
     static void valid(int[] stones, int k) {
         require(
                 stones.length >= 1 && stones.length <= FILES_MAX,
                 "there are 1 to 240 files, not " + stones.length);
         requireAll(stones, 1, BLOCKS_MAX, "stones");
         require(k >= 2 && k <= K_MAX, "k lies between 2 and 30, not " + k);
+    }
+
+    static void known(int[] stones, int k) {
+        require(stones.length <= 30, "What if there are 240 piles?");
+        require(
+                Arrays.stream(stones).allMatch(pile -> pile <= 100),
+                "What if a pile has 100,000 stones?");
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: How many piles are there?
-    answer: There are 1 to 240 piles, and k is between 2 and 30. So k can be larger than the number of piles.
+    answer: There are 1 to 30 piles, or up to 240 in the follow-up. k is between 2 and 30, so it can be larger than the number of piles.
     phrasings:
       - Can it be empty?
       - How large can k get?

@@ -33,6 +33,7 @@ public final class Tests implements TestSuite {
                 "long queues, odd lengths",
                 sizesUpTo(100_000),
                 (r, n) -> queue(r, n - 1, VALUE_MAX));
+        suite.extreme("140,000 equal values", list(new int[140_000]));
     }
 
     private static int[] counting(int n) {
@@ -47,5 +48,9 @@ public final class Tests implements TestSuite {
         require(head.values().length <= NODES_MAX, "the list has 0 to 200,000 nodes");
         require(head.cycle() < 0, "the list has no cycle");
         requireAll(head.values(), -VALUE_MAX, VALUE_MAX, "head");
+    }
+
+    static void known(ListValue head) {
+        require(head.values().length > 0, "What if the list is empty?");
     }
 }

@@ -1,6 +1,6 @@
 clarifications:
   - question: Can the list be empty?
-    answer: There are up to 200,000 nodes. An empty list has no middle node, so return null.
+    answer: There are 1 to 200,000 nodes. As a follow-up, return null for an empty list.
     phrasings:
       - Can head be null?
       - How long can it be?

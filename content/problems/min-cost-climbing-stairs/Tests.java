@@ -24,10 +24,14 @@ public final class Tests implements TestSuite {
         suite.edge("the highest costs", ints(COST_MAX, COST_MAX, COST_MAX));
         suite.random("small costs", 60, r -> input(r.ints(r.between(2, 10), 0, 6)));
         suite.random("any costs", 30, r -> input(r.ints(r.between(5, 18), 0, COST_MAX)));
+        suite.random(
+                "nearly equal costs", 30, r -> input(r.ints(r.between(10, 20), 995, COST_MAX)));
         suite.scale(
                 "many stairs",
                 doubling(STAIRS_MAX / 16, 5),
                 (r, n) -> input(r.ints(n, 0, COST_MAX)));
+        suite.extreme(
+                "the most stairs, all expensive", Rand.seeded(1).ints(STAIRS_MAX, 999, COST_MAX));
     }
 
     static void valid(int[] cost) {

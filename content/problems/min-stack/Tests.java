@@ -37,12 +37,15 @@ public final class Tests implements TestSuite {
                 stack("2147483647 -2147483648 ? ^ - ? ^"));
         suite.edge(
                 "the smallest value below the largest", stack("-2147483648 2147483647 ? ^ - ? ^"));
+        suite.edge(
+                "the minimum 300 times", stack("5 " + "1 ".repeat(300) + "- ? ".repeat(300) + "^"));
         suite.random("short stacks", 50, r -> calls(r, r.between(3, 30), -3, 3));
         suite.random("longer stacks", 20, r -> calls(r, r.between(40, 120), -50, 50));
         suite.random(
                 "any values",
                 15,
                 r -> calls(r, r.between(5, 40), Integer.MIN_VALUE, Integer.MAX_VALUE));
+        suite.random("a stack that grows and shrinks twice", 20, Tests::waves);
         suite.scale("a high stack is asked often", sizesUpTo(200_000), Tests::asks);
         suite.scale("each pop takes the minimum", sizesUpTo(200_000), Tests::falling);
         suite.scale("the minimum stays at the bottom", sizesUpTo(200_000), Tests::rising);
@@ -108,6 +111,21 @@ public final class Tests implements TestSuite {
         }
         for (int i = 0; i < pops; i++) {
             stack.call("pop");
+        }
+        return input(stack.build());
+    }
+
+    /// The values drift down, so that the minimum changes at all heights.
+    private static Input waves(Rand r) {
+        var stack = constructed();
+        int height = 0;
+        for (int goal : ints(r.between(20, 140), r.between(1, 15), r.between(20, 70), 1)) {
+            for (; height < goal; height++) {
+                stack.call("push", r.between(0, 12) - height).call("minimum");
+            }
+            for (; height > goal; height--) {
+                stack.call("pop").call(r.pick("minimum", "minimum", "top"));
+            }
         }
         return input(stack.build());
     }

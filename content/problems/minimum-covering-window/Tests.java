@@ -4,6 +4,7 @@ import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int LENGTH_MAX = 200_000;
+    private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
     @Override
     public void define(Suite suite) {
@@ -16,7 +17,7 @@ public final class Tests implements TestSuite {
         suite.edge("at the very start", "abzzzz", "ba");
         suite.edge("at the very end", "zzzzab", "ba");
         suite.edge("only the first and the last letter are needed", "azzzzb", "ab");
-        suite.edge("two of equal length, the first counts", "abzzba", "ab");
+        suite.edge("two of equal length", "abzzba", "ab");
         suite.edge("three of equal length after a longer one", "azbzzabzbazab", "ab");
         suite.edge("a shorter one later", "azzbzzazbzzab", "ab");
         suite.edge("a shorter one earlier", "abzzazbzzb", "ab");
@@ -38,9 +39,20 @@ public final class Tests implements TestSuite {
                 "one too few of more than 127 equal letters",
                 "a".repeat(199) + "b",
                 "a".repeat(200));
+        suite.edge("all 52 letters are required", "zA" + LETTERS + "mZ", LETTERS);
+        suite.edge("one of all 52 letters is missing", LETTERS.replace('q', 'Q'), LETTERS);
+        suite.edge("other letters with the same sum", "adadxbxxc", "bc");
+        suite.extreme(
+                "all of the longest trace is needed", "a" + "z".repeat(LENGTH_MAX - 2) + "b", "ba");
+        suite.extreme(
+                "70,000 equal letters are required",
+                "b" + "a".repeat(69_999) + "bab",
+                "a".repeat(70_000));
         suite.random("two letters", 60, r -> search(r, r.between(1, 20), 5, "ab"));
         suite.random("three letters", 40, r -> search(r, r.between(5, 40), 6, "abc"));
         suite.random("many letters", 20, r -> search(r, r.between(10, 60), 8, "abcdeXYZ"));
+        suite.random("letters of both alphabets", 30, r -> search(r, 120, 5, LETTERS));
+        suite.random("many letters are required", 30, r -> search(r, 70, 30, "abAB"));
         suite.scale("half of the trace is needed", sizesUpTo(200_000), Tests::half);
         suite.scale("a letter only at the end", sizesUpTo(200_000), Tests::lateLetter);
     }
@@ -70,5 +82,22 @@ public final class Tests implements TestSuite {
         require(
                 value.chars().allMatch(c -> c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'),
                 name + " has only the letters A to Z and a to z");
+    }
+
+    static void check(String trace, String required, String expected, String actual) {
+        if (actual.equals(expected)) {
+            return;
+        }
+        require(!expected.isEmpty(), "no substring of trace contains all required letters");
+        int[] missing = new int[Character.MAX_VALUE + 1];
+        required.chars().forEach(c -> missing[c]++);
+        actual.chars().forEach(c -> missing[c]--);
+        require(
+                required.chars().allMatch(c -> missing[c] <= 0),
+                "the answer doesn't contain all required letters");
+        require(
+                actual.length() <= expected.length(),
+                "the shortest one has " + expected.length() + " letters, not " + actual.length());
+        require(trace.contains(actual), "the answer isn't a substring of trace");
     }
 }

@@ -5,5 +5,5 @@ topics: [strings, sliding-window, hash-map, two-pointers]
 aliases: [Minimum Window Substring, LeetCode 76, smallest window]
 signature: "minimumWindow(trace: string, required: string) -> string"
 knownAs: minWindow
-checker: exact
+checker: any-valid
 complexity: {time: n, space: "1", n: letters of both strings}

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import onsite.tests.*;
@@ -25,8 +26,11 @@ public final class Tests implements TestSuite {
                         ints(7, 8)));
         suite.random("bushy trees", 40, r -> tree(r, r.between(2, 14), 14));
         suite.random("thin trees", 30, r -> tree(r, r.between(5, 25), 3));
+        suite.random("long legs and a tuft of leaves", 40, Tests::legs);
         suite.scale("a path", sizesUpTo(100_000), (r, n) -> tree(r, n, 1));
         suite.scale("a bushy tree", sizesUpTo(50_000), (r, n) -> tree(r, n, n));
+        suite.extreme("257 leaves at one end of a path", broom(257, 6));
+        suite.extreme("34,000 leaves at one end of a path", broom(34_000, 5));
     }
 
     /// Each node is attached to one of the `reach` nodes before it.
@@ -37,6 +41,31 @@ public final class Tests implements TestSuite {
             r.shuffle(edge);
         }
         return input(n, r.renamed(edges, n));
+    }
+
+    /// Paths of similar length from one node, and many leaves at any node.
+    private static Input legs(Rand r) {
+        var edges = new ArrayList<int[]>();
+        int length = r.between(2, 7);
+        for (int leg = r.between(2, 4); leg > 0; leg--) {
+            int last = 0;
+            for (int i = length + r.between(0, 2); i > 0; i--) {
+                edges.add(ints(last, edges.size() + 1));
+                last = edges.size();
+            }
+        }
+        int tuft = r.between(0, edges.size());
+        for (int i = r.between(0, 15); i > 0; i--) {
+            edges.add(ints(tuft, edges.size() + 1));
+        }
+        int n = edges.size() + 1;
+        return input(n, r.renamed(edges.toArray(int[][]::new), n));
+    }
+
+    private static Input broom(int leaves, int handle) {
+        int[][] edges = new int[leaves + handle][];
+        Arrays.setAll(edges, i -> ints(i <= leaves ? 0 : i, i + 1));
+        return input(edges.length + 1, edges);
     }
 
     static void valid(int n, int[][] edges) {

@@ -93,16 +93,31 @@ public final class Tests implements TestSuite {
                         ints(1, 2, -PRICE_MAX),
                         ints(2, 0, -PRICE_MAX + 1),
                         ints(0, 2, PRICE_MAX - 1)));
-        suite.random("small networks", 60, r -> network(r, r.between(1, 6), 5));
-        suite.random("nearly equal prices", 20, r -> network(r, r.between(2, 7), 1));
+        suite.edge(
+                "the only way to a node has the price 100,000",
+                3,
+                rows(ints(0, 1, 99_999), ints(2, 1, 100_000)));
+        suite.random("small networks", 60, r -> plain(network(r, r.between(2, 6), 5)));
+        suite.random("nearly equal prices", 20, r -> plain(network(r, r.between(2, 7), 1)));
         suite.random("extreme prices", 20, r -> network(r, r.between(3, 7), PRICE_MAX));
-        suite.random("larger networks", 20, r -> connected(r, r.between(7, 9), 7, 30));
+        suite.random("larger networks", 20, r -> plain(connected(r, r.between(7, 9), 7, 30)));
+        suite.random("negative prices", 15, r -> network(r, r.between(1, 6), 5));
         suite.scale(
                 "random networks",
                 sizesUpTo(150_000),
-                (r, n) -> connected(r, n / 3, n / 3, PRICE_MAX));
+                (r, n) -> plain(connected(r, n / 3, n / 3, 20_000)));
         suite.scale("a star whose lines come in order of price", sizesUpTo(150_000), Tests::star);
         suite.scale("a line of nodes, each joined twice", sizesUpTo(150_000), Tests::line);
+        suite.extreme("100,000 nodes and one line", NODES_MAX, rows(ints(0, NODES_MAX - 1, 1)));
+        suite.extreme("two dense clusters joined by a dear line", clusters(Rand.seeded(1), true));
+        suite.extreme("two dense clusters that aren't joined", clusters(Rand.seeded(2), false));
+        suite.extreme(
+                "all pairs, with many equal prices",
+                60,
+                Rand.seeded(3).weighted(Shapes.complete(60), 0, 40));
+        suite.extreme("parts that merge in pairs, round after round", inPairs(1_024));
+        suite.extreme("two needed lines whose ends have the same digits", sameDigits());
+        suite.extreme("the total is the largest 32-bit number", largestTotal());
     }
 
     /// Mostly connected, with loops, parallel lines and lines to themselves.
@@ -140,12 +155,12 @@ public final class Tests implements TestSuite {
                 r.between(0, nodes - 1), r.between(0, nodes - 1), r.between(-priceMax, priceMax));
     }
 
-    /// Half of n are lines from node 0 to all others, each dearer than the one before.
+    /// Half of n are lines from node 0 to all others, in order of price.
     private static Input star(Rand r, int n) {
         int nodes = Math.min(n / 2, NODES_MAX);
         int[][] edges = Shapes.star(nodes);
         for (int i = 0; i < edges.length; i++) {
-            edges[i] = ints(edges[i][0], edges[i][1], 10 * i + r.between(1, 9));
+            edges[i] = ints(edges[i][0], edges[i][1], i / 2);
         }
         return input(nodes, edges);
     }
@@ -157,11 +172,52 @@ public final class Tests implements TestSuite {
         int[][] chain = Shapes.chain(nodes);
         int[][] edges = new int[2 * chain.length][];
         for (int i = 0; i < chain.length; i++) {
-            int cheap = 10 * (nodes - i) + r.between(0, 9);
+            int cheap = nodes - i;
             edges[2 * i] = ints(chain[i][0], chain[i][1], cheap);
-            edges[2 * i + 1] = ints(chain[i][1], chain[i][0], PRICE_MAX - r.between(0, 9));
+            edges[2 * i + 1] = ints(chain[i][1], chain[i][0], 100_000 - r.between(0, 9));
         }
         return input(nodes, edges);
+    }
+
+    /// The same network without negative prices, and without lines from a node to itself.
+    private static Input plain(Input network) {
+        return input(
+                network.arguments().get(0),
+                Arrays.stream((int[][]) network.arguments().get(1))
+                        .filter(edge -> edge[0] != edge[1])
+                        .map(edge -> ints(edge[0], edge[1], Math.abs(edge[2])))
+                        .toArray(int[][]::new));
+    }
+
+    /// The even nodes form one cluster, and the odd nodes the other.
+    private static Input clusters(Rand r, boolean joined) {
+        int[][] edges = r.weighted(Shapes.complete(80), 1, 1_000);
+        edges[0][2] = 100_000; // from 0 to 1
+        return input(
+                80,
+                Arrays.stream(edges)
+                        .filter(e -> e[0] % 2 == e[1] % 2 || (joined && e[2] == 100_000))
+                        .toArray(int[][]::new));
+    }
+
+    private static Input inPairs(int nodes) {
+        int[][] edges = new int[nodes - 1][];
+        Arrays.setAll(edges, i -> ints(i, i + 1, Integer.lowestOneBit(i + 1)));
+        return input(nodes, edges);
+    }
+
+    private static Input sameDigits() {
+        int[][] edges = new int[112][];
+        Arrays.setAll(edges, i -> ints(0, i + 1, 5));
+        edges[11] = ints(11, 12, 3);
+        edges[111] = ints(1, 112, 4);
+        return input(113, edges);
+    }
+
+    private static Input largestTotal() {
+        int[][] edges = new int[21_475][];
+        Arrays.setAll(edges, i -> ints(i / 9, i + 1, i == 0 ? 83_647 : 100_000));
+        return input(edges.length + 1, edges);
     }
 
     static void valid(int nodes, int[][] edges) {
@@ -179,6 +235,19 @@ public final class Tests implements TestSuite {
                     "each price lies between -2,000,000,000 and 2,000,000,000, not " + edge[2]);
         }
         require(isUnambiguous(nodes, edges), "the smallest total price is not -1");
+    }
+
+    static void known(int nodes, int[][] edges) {
+        require(
+                edges.length > 0 && Arrays.stream(edges).allMatch(edge -> edge[0] != edge[1]),
+                "What if there are no edges, or an edge leads from a node to itself?");
+        require(
+                Arrays.stream(edges).allMatch(edge -> edge[2] >= 0),
+                "What if a price can be negative?");
+        require(
+                Arrays.stream(edges).allMatch(edge -> edge[2] <= 100_000)
+                        && total(nodes, edges).orElse(0) <= Integer.MAX_VALUE,
+                "What if prices are huge, and the total doesn't fit into 32 bits?");
     }
 
     private static boolean isUnambiguous(int nodes, int[][] edges) {

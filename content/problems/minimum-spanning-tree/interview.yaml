@@ -1,6 +1,6 @@
 clarifications:
   - question: Can there be several edges between the same two nodes?
-    answer: There may be parallel edges, and even edges from a node to itself.
+    answer: There may be parallel edges. As a follow-up, there may even be edges from a node to itself.
     phrasings:
       - Are there parallel edges or self-loops?
       - Is the graph simple?
@@ -16,7 +16,7 @@ clarifications:
       - Can there be a single node?
       - Can the list of edges be empty?
   - question: Does the total fit into 32 bits?
-    answer: Use a 64-bit integer. Even two prices can exceed 32 bits.
+    answer: It does at first. In the follow-up, even two prices can exceed 32 bits, so use a 64-bit integer.
     phrasings:
       - Could the sum overflow?
       - Do I need a long?

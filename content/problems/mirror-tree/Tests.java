@@ -1,6 +1,8 @@
 import static onsite.tests.Shapes.*;
 import static onsite.tests.Values.*;
 
+import java.util.ArrayList;
+import java.util.List;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -29,11 +31,15 @@ public final class Tests implements TestSuite {
         suite.edge("a chain to the left", leftChain(5, depth -> depth));
         suite.edge("a chain to the right", rightChain(5, depth -> depth));
         suite.edge("a chain that turns at each node", zigzag(6, depth -> depth));
+        suite.edge("symmetric except for the last leaf", filledTree(63, i -> i == 62 ? 1 : 0));
         suite.random("small trees", 40, r -> input(r.binaryTree(r.between(0, 7), -3, 3)));
         suite.random(
                 "larger trees",
                 20,
                 r -> input(r.binaryTree(r.between(15, 50), -VALUE_MAX, VALUE_MAX)));
+        suite.random(
+                "equal values, any shape", 20, r -> input(r.binaryTree(r.between(8, 40), 7, 7)));
+        suite.random("deep, narrow trees", 20, r -> input(narrow(r, r.between(10, 80), 0, 1)));
         suite.scale(
                 "a chain to the left",
                 sizesUpTo(50_000),
@@ -46,6 +52,22 @@ public final class Tests implements TestSuite {
                 "full levels",
                 sizesUpTo(50_000),
                 (r, n) -> input(filledTree(n, i -> r.between(-99, 99))));
+        suite.extreme("a long chain to the right", rightChain(40_000, depth -> depth % 10));
+        suite.extreme("the most nodes", filledTree(NODES_MAX, i -> i % 7));
+    }
+
+    /// A tree with at most four nodes on each level.
+    private static TreeValue narrow(Rand r, int depth, int low, int high) {
+        List<Integer> levels = new ArrayList<>(List.of(r.between(low, high)));
+        int width = 1;
+        for (int level = 1; level < depth; level++) {
+            int places = 2 * width;
+            width = r.between(1, Math.min(places, 4));
+            for (int place : r.permutation(places)) {
+                levels.add(place < width ? Integer.valueOf(r.between(low, high)) : null);
+            }
+        }
+        return new TreeValue(levels);
     }
 
     static void valid(TreeValue root) {

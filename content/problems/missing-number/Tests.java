@@ -25,10 +25,15 @@ public final class Tests implements TestSuite {
                 without(70_000, 12_345));
         suite.edge("n times n + 1 is above 32 bits, and 0 is missing", without(65_537, 0));
         suite.edge("a thousand numbers, and the last is missing", without(1_000, 1_000));
+        for (int n : ints(32, 64, 128, 256)) {
+            suite.edge(n + " numbers, and the last is missing", without(n, n));
+            suite.edge(n + " numbers, and the one before the last is missing", without(n, n - 1));
+        }
         suite.random("few messages", 60, r -> log(r, r.between(1, 8)));
         suite.random("more messages", 20, r -> log(r, r.between(20, 60)));
-        suite.scale("any order", sizesUpTo(200_000), Tests::log);
-        suite.scale("all but the last, in order", sizesUpTo(200_000), (r, n) -> inOrder(n));
+        suite.scale("any order", sizesUpTo(190_000), Tests::log);
+        suite.scale("all but the last, in order", sizesUpTo(190_000), (r, n) -> inOrder(n));
+        suite.extreme("46,340 numbers in order, and 0 is missing", without(46_340, 0));
     }
 
     private static Input log(Rand r, int n) {
@@ -57,5 +62,14 @@ public final class Tests implements TestSuite {
             require(!seen[num], "the numbers are all different, but " + num + " is repeated");
             seen[num] = true;
         }
+    }
+
+    static void known(int[] nums) {
+        // At some large sizes, such as 190,000, the overflow cancels out. Those reject slow code
+        // without rejecting the sum formula in 32 bits.
+        int n = nums.length;
+        require(
+                n * (n + 1) / 2 == (int) (n * (n + 1L) / 2),
+                "What if n * (n + 1) doesn't fit into 32 bits?");
     }
 }

@@ -6,4 +6,4 @@ aliases: [LeetCode 268, xor, gauss sum]
 signature: "missingNumber(nums: int[]) -> int"
 checker: exact
 complexity: {time: n, space: "1"}
-limits: {without: [extra-memory]}
+limits: {followUpWithout: [extra-memory]}

@@ -13,6 +13,13 @@ public final class Tests implements TestSuite {
         suite.edge("zeros in the middle", "10001", "101");
         suite.edge("the product exceeds 64 bits", "4294967296", "4294967296");
         suite.edge("only nines", "9".repeat(400), "9".repeat(25));
+        suite.edge("a long number times zero", "9".repeat(400), "0");
+        suite.edge("the product just exceeds 31 bits", "46341", "46341");
+        suite.edge("the product just exceeds 53 bits", "94906267", "94906267");
+        suite.edge("19 digits that exceed 63 bits", "9999999999", "999999999");
+        suite.edge("one digit times the most digits", "7", "142857".repeat(66) + "1429");
+        suite.extreme("the largest numbers", "9".repeat(400), "9".repeat(400));
+        suite.extreme("the largest powers of ten", "1" + "0".repeat(399), "1" + "0".repeat(399));
         suite.random(
                 "short numbers",
                 40,
@@ -21,11 +28,20 @@ public final class Tests implements TestSuite {
                 "long numbers",
                 20,
                 r -> input(number(r, r.between(1, 30)), number(r, r.between(1, 30))));
+        suite.random("runs of zeros and nines", 30, r -> input(runs(r), runs(r)));
         suite.scale("equal lengths", doubling(25, 5), (r, n) -> input(number(r, n), number(r, n)));
     }
 
     private static String number(Rand r, int digits) {
         return r.between(1, 9) + r.word(digits - 1, "0123456789");
+    }
+
+    private static String runs(Rand r) {
+        var number = new StringBuilder(number(r, 1));
+        for (int i = r.between(1, 4); i > 0; i--) {
+            number.append(r.pick("0", "9").repeat(r.between(1, 18))).append(r.between(0, 9));
+        }
+        return number.toString();
     }
 
     static void valid(String num1, String num2) {

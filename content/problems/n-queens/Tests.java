@@ -55,6 +55,12 @@ public final class Tests implements TestSuite {
                 "a few blocked squares",
                 IntStream.rangeClosed(6, ROWS_MAX).toArray(),
                 (r, n) -> random(r, n, 0.03));
+        suite.extreme("eleven rows, a third is blocked", random(Rand.seeded(1), 11, 0.33));
+        suite.extreme("eleven rows, half is blocked", aroundPlacement(Rand.seeded(2), 11));
+        suite.extreme("ten rows, a quarter is blocked", random(Rand.seeded(3), 10, 0.25));
+        suite.extreme(
+                "nine rows, blocked symmetrically", 9, rows(ints(0, 1), ints(0, 7), ints(4, 4)));
+        suite.extreme("nine rows, one square of the last is blocked", 9, rows(ints(8, 6)));
     }
 
     private static Input empty(int n) {

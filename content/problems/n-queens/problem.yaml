@@ -1,8 +1,10 @@
-name: N-Queens
+name: N-Queens with Blocked Squares
 difficulty: hard
 category: recursion-and-backtracking
 topics: [recursion, backtracking, bits, matrix]
-aliases: [N-Queens II, LeetCode 51, LeetCode 52, eight queens, 8 queens, bitmask]
+aliases: [N-Queens II, eight queens, 8 queens, bitmask]
+similarTo: [LeetCode 52]
+followUpTo: n-queens-boards
 signature: "nQueens(n: int, blocked: int[][]) -> int"
 checker: exact
 complexity: {time: 2^n, space: n, n: rows}

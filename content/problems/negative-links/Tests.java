@@ -115,6 +115,13 @@ public final class Tests implements TestSuite {
                         ints(3, 4, -COST_MAX),
                         ints(4, 5, -COST_MAX)),
                 0);
+        suite.edge(
+                "many links between the same exchanges, each cheaper",
+                3,
+                IntStream.range(0, 40)
+                        .mapToObj(i -> ints(i / 20, i / 20 + 1, -i))
+                        .toArray(int[][]::new),
+                0);
         suite.random("small networks", 50, r -> network(r, r.between(1, 5), -3, 9));
         suite.random("many links that earn", 20, r -> network(r, r.between(2, 6), -9, 9));
         suite.random("costs from potentials", 30, r -> potentials(r, r.between(2, 7), 20));
@@ -128,6 +135,15 @@ public final class Tests implements TestSuite {
                         .mapToObj(i -> ints(598 - i, 599 - i, -1))
                         .toArray(int[][]::new),
                 0);
+        suite.extreme(
+                "the path that earns the most",
+                NODES_MAX,
+                Rand.seeded(1).weighted(Shapes.chain(NODES_MAX), -COST_MAX, -COST_MAX),
+                0);
+        suite.extreme("a long cycle of large costs that earns 1", longCycle(Rand.seeded(2), -1));
+        suite.extreme("a long cycle of large costs for nothing", longCycle(Rand.seeded(3), 0));
+        suite.extreme("links between all pairs earn the most", allPairs(50, true));
+        suite.extreme("every exchange gets cheaper many times", allPairs(50, false));
     }
 
     private static Input network(Rand r, int nodes, int low, int high) {
@@ -195,6 +211,28 @@ public final class Tests implements TestSuite {
         int[][] links = new int[NODES_MAX - 1][];
         Arrays.setAll(links, node -> ints(node, node + 1, COST_MAX));
         return links;
+    }
+
+    /// Visits the exchanges in random order.
+    private static Input longCycle(Rand r, int total) {
+        int nodes = 200;
+        int[] height = r.ints(nodes, 1, COST_MAX - 1);
+        int[][] links = new int[nodes][];
+        Arrays.setAll(links, i -> ints(i, (i + 1) % nodes, height[(i + 1) % nodes] - height[i]));
+        links[0][2] += total;
+        r.shuffle(links);
+        return input(nodes, r.renamed(links, nodes), 0);
+    }
+
+    /// Without cycles, links only lead to smaller numbers, and shorter steps pay more.
+    private static Input allPairs(int nodes, boolean cycles) {
+        var links = new ArrayList<int[]>();
+        for (int from = 0; from < nodes; from++) {
+            for (int to = 0; to < (cycles ? nodes : from); to++) {
+                links.add(ints(from, to, cycles ? -COST_MAX : (from - to) * (from - to) - 9));
+            }
+        }
+        return input(nodes, links.toArray(int[][]::new), nodes - 1);
     }
 
     static void valid(int nodes, int[][] links, int source) {

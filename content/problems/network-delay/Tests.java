@@ -1,6 +1,8 @@
 import static onsite.tests.Values.*;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -73,10 +75,20 @@ public final class Tests implements TestSuite {
                 rows(ints(0, 1, 0), ints(1, 2, 0), ints(2, 0, 0), ints(2, 3, 0)),
                 0);
         suite.edge("the largest delay", 2, rows(ints(0, 1, DELAY_MAX)), 0);
-        suite.random("small networks", 40, r -> network(r, r.between(1, 6), 9));
+        int[][] slowest = new int[99][];
+        Arrays.setAll(slowest, i -> ints(i, i + 1, 100));
+        suite.edge("a line of 100 nodes with delays of 100", 100, slowest, 0);
+        suite.edge("a line from node 99 down to node 0", 100, descending(99, 100), 99);
+        suite.edge("a line of 100 nodes without any delay", 100, descending(99, 0), 99);
+        suite.edge("only one of 100 nodes is never reached", 100, descending(98, 100), 98);
+        suite.edge("every shortcut is slower than the line", shortcuts(50));
+        suite.random("small networks", 40, r -> network(r, r.between(2, 6), 9));
         suite.random("equal delays", 20, r -> network(r, r.between(2, 7), 0));
         suite.random("long delays", 20, r -> network(r, r.between(3, 7), DELAY_MAX / 50));
         suite.random("larger networks", 20, r -> network(r, r.between(8, 30), 20));
+        suite.random("up to 100 nodes", 20, r -> network(r, r.between(33, 100), 100));
+        suite.random("a long way with few other links", 20, Tests::longWay);
+        suite.scale("most pairs are linked", doubling(375, 5), Tests::dense);
         suite.scale("long line with detours", sizesUpTo(150_000), Tests::line);
         suite.scale("busy hub", sizesUpTo(120_000), Tests::hub);
     }
@@ -92,7 +104,7 @@ public final class Tests implements TestSuite {
             links[i] = ints(from, to, r.between(0, delayMax));
         }
         r.shuffle(links);
-        return input(nodes, links, name[0]);
+        return input(nodes, simple(links), name[0]);
     }
 
     /// A third of n are nodes, which form a line from the source; the other links skip one or two
@@ -128,6 +140,56 @@ public final class Tests implements TestSuite {
         return input(nodes, links, at[0]);
     }
 
+    /// About n links, which connect three out of five pairs of nodes.
+    private static Input dense(Rand r, int n) {
+        int nodes = (int) Math.sqrt(n * 5 / 3);
+        var links = new ArrayList<int[]>();
+        for (int from = 0; from < nodes; from++) {
+            for (int to = 0; to < nodes; to++) {
+                if (from != to && r.chance(0.6)) {
+                    links.add(ints(from, to, r.between(1, 100)));
+                }
+            }
+        }
+        return input(nodes, links.toArray(int[][]::new), 0);
+    }
+
+    /// The links without repeated ones, and without those from a node to itself.
+    private static int[][] simple(int[][] links) {
+        var pairs = new HashSet<String>();
+        return Arrays.stream(links)
+                .filter(link -> link[0] != link[1] && pairs.add(link[0] + ">" + link[1]))
+                .toArray(int[][]::new);
+    }
+
+    /// A line from the source down to node 0. The links farthest from the source come first.
+    private static int[][] descending(int source, int delay) {
+        int[][] links = new int[source][];
+        Arrays.setAll(links, i -> ints(i + 1, i, delay));
+        return links;
+    }
+
+    private static Input shortcuts(int nodes) {
+        var links = new ArrayList<int[]>();
+        for (int from = 1; from < nodes; from++) {
+            for (int to = 0; to < from; to++) {
+                links.add(ints(from, to, 2 * (from - to) - 1));
+            }
+        }
+        return input(nodes, links.toArray(int[][]::new), nodes - 1);
+    }
+
+    private static Input longWay(Rand r) {
+        int nodes = r.between(12, 100);
+        int[] name = r.permutation(nodes);
+        var links = new ArrayList<int[]>();
+        for (int i = nodes - 2; i >= 0; i--) {
+            links.add(ints(name[i], name[i + 1], r.between(0, 3)));
+            links.add(ints(name[i], r.pick(name), r.between(80, 100)));
+        }
+        return input(nodes, simple(links.toArray(int[][]::new)), name[0]);
+    }
+
     static void valid(int nodes, int[][] links, int source) {
         require(nodes >= 1 && nodes <= NODES_MAX, "nodes lies between 1 and 100,000, not " + nodes);
         require(links.length <= LINKS_MAX, "links has up to 200,000 links, not " + links.length);
@@ -145,6 +207,17 @@ public final class Tests implements TestSuite {
         require(
                 Arrays.stream(links).mapToLong(link -> link[2]).sum() <= DELAY_MAX,
                 "all delays together are at most 1,000,000,000");
+    }
+
+    static void known(int nodes, int[][] links, int source) {
+        require(nodes <= 100, "What if there are 100,000 nodes?");
+        require(links.length > 0, "What if there are no links?");
+        require(
+                simple(links).length == links.length,
+                "What if links can repeat, or lead from a node to itself?");
+        require(
+                Arrays.stream(links).allMatch(link -> link[2] <= 100),
+                "What if a delay can be as long as a billion microseconds?");
     }
 
     private static void requireNode(int node, int nodes, String what) {

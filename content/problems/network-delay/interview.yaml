@@ -1,6 +1,6 @@
 clarifications:
   - question: Can there be several links between the same two nodes?
-    answer: There can be parallel links with different delays, and even links from a node to itself.
+    answer: Start with at most one link in each direction. As a follow-up, there can be parallel links with different delays, and even links from a node to itself.
     phrasings:
       - Are the links unique?
       - Can a node have a link to itself?
@@ -12,7 +12,7 @@ clarifications:
       - What range do the delays have?
       - Can weights be negative?
   - question: Could the result overflow a 32-bit integer?
-    answer: All delays together are at most 1,000,000,000, which fits into 32 bits.
+    answer: Even in the follow-up, all delays together are at most 1,000,000,000, which fits into 32 bits.
     phrasings:
       - Do I need a long?
       - How large can the total delay get?

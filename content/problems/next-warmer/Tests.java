@@ -9,24 +9,24 @@ public final class Tests implements TestSuite {
 
     @Override
     public void define(Suite suite) {
-        suite.edge("one reading", ints(20));
-        suite.edge("two rising readings", ints(20, 21));
-        suite.edge("two falling readings", ints(21, 20));
-        suite.edge("two equal readings", ints(20, 20));
-        suite.edge("all rise", ints(1, 2, 3, 4, 5));
-        suite.edge("all fall", ints(5, 4, 3, 2, 1));
-        suite.edge("all are equal", ints(7, 7, 7, 7));
-        suite.edge("one peak ends all waits", ints(5, 4, 3, 2, 9));
-        suite.edge("the first is the highest", ints(9, 1, 2, 3));
-        suite.edge("equal readings wait for the same one", ints(4, 4, 4, 5));
-        suite.edge("an equal reading in between", ints(4, 3, 4, 5));
-        suite.edge("the peak ends some waits only", ints(9, 3, 2, 5, 1));
-        suite.edge("one wait ends where another began", ints(3, 1, 2, 4));
-        suite.edge("two steps down, one up", ints(9, 7, 8, 5, 6, 3, 4));
-        suite.edge("two steps up, one down", ints(1, 3, 2, 4, 3, 5));
-        suite.edge("the last reading ends the first wait", ints(8, 7, 1, 7, 9));
-        suite.edge("the next higher one is not the highest", ints(1, 2, 9));
-        suite.edge("higher readings only came before", ints(5, 6, 1, 2, 3));
+        suite.edge("one reading", ints(49));
+        suite.edge("two rising readings", ints(49, 50));
+        suite.edge("two falling readings", ints(50, 49));
+        suite.edge("two equal readings", ints(49, 49));
+        suite.edge("all rise", ints(30, 31, 32, 33, 34));
+        suite.edge("all fall", ints(34, 33, 32, 31, 30));
+        suite.edge("all are equal", ints(36, 36, 36, 36));
+        suite.edge("one peak ends all waits", ints(34, 33, 32, 31, 38));
+        suite.edge("the first is the highest", ints(38, 30, 31, 32));
+        suite.edge("equal readings wait for the same one", ints(33, 33, 33, 34));
+        suite.edge("an equal reading in between", ints(33, 32, 33, 34));
+        suite.edge("the peak ends some waits only", ints(38, 32, 31, 34, 30));
+        suite.edge("one wait ends where another began", ints(32, 30, 31, 33));
+        suite.edge("two steps down, one up", ints(38, 36, 37, 34, 35, 32, 33));
+        suite.edge("two steps up, one down", ints(30, 32, 31, 33, 32, 34));
+        suite.edge("the last reading ends the first wait", ints(37, 36, 30, 36, 38));
+        suite.edge("the next higher one is not the highest", ints(30, 31, 38));
+        suite.edge("higher readings only came before", ints(34, 35, 30, 31, 32));
         suite.edge("zero and negative readings", ints(-3, 0, -1, 0, 1));
         suite.edge("negative readings rise", ints(-9, -8, -7));
         suite.edge("just above", ints(100, 99, 100, 101));
@@ -35,35 +35,40 @@ public final class Tests implements TestSuite {
                 ints(-READING_MAX, READING_MAX, -READING_MAX));
         suite.edge("the largest reading twice", ints(READING_MAX, 0, READING_MAX));
         suite.edge("the smallest reading twice", ints(-READING_MAX, -READING_MAX, 0));
-        suite.random("few different readings", 50, r -> input(r.ints(r.between(1, 12), -2, 3)));
-        suite.random("longer series", 20, r -> input(r.ints(r.between(20, 60), -50, 50)));
+        suite.edge("the bounds of the constraints", ints(30, 99, 100, 100, 30, 100));
+        suite.random("few different readings", 50, r -> input(r.ints(r.between(1, 12), 30, 35)));
+        suite.random("longer series", 20, r -> input(r.ints(r.between(20, 60), 30, 100)));
         suite.random("slow changes", 15, r -> input(walk(r, r.between(10, 60), 2)));
         suite.random(
                 "any readings",
                 10,
                 r -> input(r.ints(r.between(2, 30), -READING_MAX, READING_MAX)));
-        suite.scale("all fall", sizesUpTo(100_000), (r, n) -> input(falling(r, n)));
+        suite.scale("all fall", sizesUpTo(100_000), (r, n) -> input(falling(n)));
         suite.scale("all fall, then a peak", sizesUpTo(100_000), Tests::fallingThenPeak);
         suite.scale("all rise", sizesUpTo(100_000), Tests::rising);
         suite.scale("up and down", sizesUpTo(100_000), (r, n) -> input(walk(r, n, 1_000)));
+        suite.extreme("a wait of more than 131,072 minutes", longWait(132_000));
+        int[] level = new int[70_000];
+        Arrays.fill(level, 30);
+        suite.extreme("70,000 equal readings", level);
     }
 
-    private static int[] falling(Rand r, int n) {
+    private static int[] falling(int n) {
         int[] readings = new int[n];
         for (int i = 0; i < n; i++) {
-            readings[i] = 3 * (n - i) + r.between(0, 2);
+            readings[i] = 99 - 70 * i / n;
         }
         return readings;
     }
 
     private static Input fallingThenPeak(Rand r, int n) {
-        int[] readings = falling(r, n);
-        readings[n - 1] = READING_MAX;
+        int[] readings = falling(n);
+        readings[n - 1] = 100;
         return input(readings);
     }
 
     private static Input rising(Rand r, int n) {
-        int[] readings = r.ints(n, -READING_MAX, READING_MAX);
+        int[] readings = r.ints(n, 30, 100);
         Arrays.sort(readings);
         return input(readings);
     }
@@ -71,11 +76,20 @@ public final class Tests implements TestSuite {
     /// Each reading differs by at most `stepMax` from the one before.
     private static int[] walk(Rand r, int n, int stepMax) {
         int[] readings = new int[n];
-        int reading = 0;
+        int reading = 65;
         for (int i = 0; i < n; i++) {
             reading += r.between(-stepMax, stepMax);
             readings[i] = reading;
         }
+        return readings;
+    }
+
+    /// The first reading waits for the last one. Most others wait for a minute.
+    private static int[] longWait(int n) {
+        int[] readings = new int[n];
+        Arrays.setAll(readings, i -> 30 + i % 69);
+        readings[0] = 99;
+        readings[n - 1] = 100;
         return readings;
     }
 
@@ -84,5 +98,11 @@ public final class Tests implements TestSuite {
                 readings.length >= 1 && readings.length <= READINGS_MAX,
                 "readings has 1 to 200,000 numbers, not " + readings.length);
         requireAll(readings, -READING_MAX, READING_MAX, "readings");
+    }
+
+    static void known(int[] readings) {
+        require(
+                Arrays.stream(readings).allMatch(value -> value >= 30 && value <= 100),
+                "What if a reading can be any number up to a billion?");
     }
 }

@@ -11,7 +11,7 @@ clarifications:
       - Is the array circular?
       - Does the first reading follow the last one?
   - question: Are there only a few different temperatures?
-    answer: Any value in the range can occur, so don't plan on a table with an entry for each temperature.
+    answer: Readings are between 30 and 100. But as a follow-up, they can be any number up to a billion, so try to do without a table of temperatures.
     phrasings:
       - Is the range of values small?
       - Are the readings whole degrees?
@@ -26,7 +26,7 @@ clarifications:
       - Can I use another data structure?
       - Does it have to be constant space?
 hints:
-  - Take the readings 21500, 21000, 20800, and then 21200. For which minutes is 21200 the next higher reading?
+  - Take the readings 73, 70, 68, and then 71. For which minutes is 71 the next higher reading?
   - "Don't search ahead from each minute. Instead, ask of each new reading: which earlier minutes have been waiting for it?"
   - Keep the minutes that are still waiting. Their readings never increase, so the coldest ones are always the most recent ones.
   - Use a monotonic stack of indices. Pop every index with a lower reading, and store the distance. Then push the current index.

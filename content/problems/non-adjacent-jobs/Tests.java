@@ -1,5 +1,7 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -26,12 +28,26 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "the largest values",
                 ints(VALUE_MAX, 0, VALUE_MAX, 0, VALUE_MAX, 0, VALUE_MAX, 0, VALUE_MAX));
+        suite.extreme("100 slots that are worth nothing", new int[100]);
+        suite.extreme("100 slots of the largest value", hundred(i -> 400));
+        suite.extreme("every third of 100 slots is best", hundred(i -> i % 3 == 0 ? 400 : 130));
+        suite.extreme("only the last of 100 slots is worth more", hundred(i -> 399 + i / 99));
+        suite.extreme("only the last of 100 slots is worth anything", hundred(i -> i / 99));
         suite.random("small values", 60, r -> input(r.ints(r.between(1, 10), 0, 6)));
-        suite.random("any values", 20, r -> input(r.ints(r.between(5, 18), 0, VALUE_MAX)));
+        suite.random("any values", 20, r -> input(r.ints(r.between(5, 18), 0, 400)));
+        suite.random("almost equal values", 30, r -> input(r.ints(r.between(10, 18), 395, 400)));
+        suite.scale(
+                "up to 100 slots", ints(12, 25, 50, 75, 100), (r, n) -> input(r.ints(n, 0, 400)));
         suite.scale(
                 "many slots",
                 doubling(SLOTS_MAX / 16, 5),
                 (r, n) -> input(r.ints(n, 0, VALUE_MAX)));
+    }
+
+    private static int[] hundred(IntUnaryOperator value) {
+        int[] values = new int[100];
+        Arrays.setAll(values, value);
+        return values;
     }
 
     static void valid(int[] values) {
@@ -39,5 +55,11 @@ public final class Tests implements TestSuite {
                 values.length >= 1 && values.length <= SLOTS_MAX,
                 "values has 1 to 200,000 numbers, not " + values.length);
         requireAll(values, 0, VALUE_MAX, "values");
+    }
+
+    static void known(int[] values) {
+        require(
+                values.length <= 100 && Arrays.stream(values).allMatch(value -> value <= 400),
+                "What if there are 200,000 slots, with values up to 10,000?");
     }
 }

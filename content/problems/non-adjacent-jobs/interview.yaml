@@ -10,7 +10,7 @@ clarifications:
       - Is the schedule circular?
       - Does it wrap around?
   - question: Could the result overflow a 32-bit integer?
-    answer: The result is at most 1,000,000,000, which fits into 32 bits.
+    answer: The result is at most 20,000, which fits into 32 bits.
     phrasings:
       - Do I need a long?
       - How large can the total get?

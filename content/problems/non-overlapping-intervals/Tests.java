@@ -1,5 +1,7 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
+import java.util.Collections;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -55,18 +57,33 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "large ends that differ by 1",
                 given(ints(-BOUND, BOUND - 1), ints(BOUND - 3, BOUND - 2), ints(BOUND - 2, BOUND)));
+        suite.edge("the bounds of the constraints", given(ints(-50_000, -1), ints(-1, 50_000)));
+        suite.edge(
+                "the shortest intervals at both bounds",
+                given(ints(49_999, 50_000), ints(-50_000, 50_000), ints(-50_000, -49_999)));
+        suite.edge(
+                "intervals that read alike without a separator",
+                given(ints(1, 112), ints(11, 12), ints(12, 13)));
         suite.random("short intervals", 50, r -> intervals(r, r.between(1, 10), 20, 4));
         suite.random("long intervals", 40, r -> intervals(r, r.between(2, 12), 20, 12));
         suite.random(
                 "intervals of any length", 10, r -> intervals(r, r.between(2, 12), BOUND, BOUND));
+        suite.random(
+                "intervals up to the bounds",
+                20,
+                r -> intervals(r, r.between(6, 12), 50_000, 40_000));
         suite.scale(
                 "many short intervals",
                 sizesUpTo(INTERVALS_MAX),
-                (r, n) -> intervals(r, n, BOUND, BOUND / n * 4));
+                (r, n) -> intervals(r, n, 50_000, 400_000 / n));
         suite.scale(
                 "many long intervals",
                 sizesUpTo(INTERVALS_MAX),
-                (r, n) -> intervals(r, n, BOUND, BOUND));
+                (r, n) -> intervals(r, n, 50_000, 50_000));
+        suite.extreme(
+                "the same interval 70,000 times",
+                given(Collections.nCopies(70_000, ints(0, 1)).toArray(int[][]::new)));
+        suite.extreme("a long interval covers 34,000 that touch", covered(34_000));
     }
 
     /// The whole input is one argument.
@@ -85,6 +102,13 @@ public final class Tests implements TestSuite {
         return given(intervals);
     }
 
+    private static Input covered(int n) {
+        int[][] intervals = new int[n + 1][];
+        Arrays.setAll(intervals, i -> i < n ? ints(i, i + 1) : ints(-1, n));
+        Rand.seeded(1).shuffle(intervals);
+        return given(intervals);
+    }
+
     static void valid(int[][] intervals) {
         require(
                 intervals.length >= 1 && intervals.length <= INTERVALS_MAX,
@@ -97,6 +121,14 @@ public final class Tests implements TestSuite {
                             + interval[0]
                             + " and "
                             + interval[1]);
+        }
+    }
+
+    static void known(int[][] intervals) {
+        for (int[] interval : intervals) {
+            require(
+                    interval[0] >= -50_000 && interval[1] <= 50_000,
+                    "What if the endpoints go up to a billion?");
         }
     }
 }

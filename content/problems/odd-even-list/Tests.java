@@ -34,6 +34,7 @@ public final class Tests implements TestSuite {
                 "long lists, odd lengths",
                 sizesUpTo(100_000),
                 (r, n) -> blocks(r, n - 1, VALUE_MAX));
+        suite.extreme("100,003 nodes", input(list(Rand.seeded(1).ints(100_003, 0, 9))));
     }
 
     private static Input blocks(Rand r, int n, int bound) {

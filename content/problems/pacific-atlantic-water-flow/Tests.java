@@ -35,6 +35,10 @@ public final class Tests implements TestSuite {
         suite.edge("more columns than rows", island("1 5 2 4 3", "4 2 5 1 3"));
         suite.edge("more rows than columns", island("1 5", "2 4", "3 3", "4 2", "5 1"));
         suite.edge("the lowest and the highest cells", island("0 100000", "100000 0", "0 0"));
+        suite.edge(
+                "a pit between heights around 65,536",
+                island("65536 65536 65536", "65536 65535 65536", "65536 65536 65536"));
+        suite.edge("flat ground at the largest height", island("100000 100000", "100000 100000"));
         suite.random(
                 "few heights",
                 50,
@@ -43,10 +47,20 @@ public final class Tests implements TestSuite {
                 "many heights",
                 25,
                 r -> input((Object) any(r, r.between(3, 9), r.between(3, 9), 50)));
+        suite.random(
+                "larger islands",
+                20,
+                r -> input((Object) any(r, r.between(12, 14), r.between(12, 14), 3)));
+        suite.random(
+                "any heights",
+                20,
+                r -> input((Object) any(r, r.between(3, 9), r.between(3, 9), HEIGHT_MAX)));
         suite.scale("flat", sides(), (r, n) -> input((Object) any(r, side(n), side(n), 0)));
         suite.scale("a hill", sides(), (r, n) -> input((Object) hill(side(n))));
         suite.extreme("a winding valley between the oceans", valley(13));
         suite.extreme("a pit at the end of a very long row", pit());
+        suite.extreme("a very long winding valley", valley(101));
+        suite.extreme("a very tall island", input((Object) any(Rand.seeded(1), SIDE_MAX, 4, 9)));
     }
 
     /// Each row as text, with spaces between the heights.

@@ -48,10 +48,21 @@ public final class Tests implements TestSuite {
                 "two of the longest words mirror each other",
                 "a".repeat(LENGTH_MAX - 1) + "b",
                 "b" + "a".repeat(LENGTH_MAX - 1));
+        words(suite, "a word has the Java hash code of another's mirror", "xcwbqbx", "tirmvhs");
+        words(
+                suite,
+                "a word has the Java hash code of its own mirror",
+                "xcwbqbxtirmvhs",
+                "xcwbqbxtirmvhsa",
+                "a",
+                "");
         suite.random("two letters", 60, r -> input((Object) r.words(r.between(1, 10), 0, 4, "ab")));
         suite.random(
                 "three letters", 20, r -> input((Object) r.words(r.between(20, 40), 0, 5, "abc")));
+        suite.random("long words that almost mirror each other", 40, Tests::nearMisses);
         suite.scale("few mirrors, one word many times", sizesUpTo(20_000), Tests::few);
+        suite.extreme("47,000 copies each of a word and its mirror", copies("ab", "ba"));
+        suite.extreme("47,000 copies each of an empty word and a letter", copies("", "a"));
     }
 
     private static void words(Suite suite, String reason, String... words) {
@@ -74,6 +85,30 @@ public final class Tests implements TestSuite {
                 words[i] = r.word(8, LETTERS);
             }
         }
+        return input((Object) words);
+    }
+
+    /// Both parts of one long palindrome, cut at several places; some have one letter changed.
+    private static Input nearMisses(Rand r) {
+        String half = r.word(r.between(8, 25), r.pick("ab", "aaaz", LETTERS));
+        String whole = half + r.word(r.between(0, 1), "az") + new StringBuilder(half).reverse();
+        int n = whole.length();
+        String[] words = new String[12];
+        for (int i = 0; i < words.length; i += 2) {
+            var changed = new StringBuilder(whole);
+            if (r.chance(0.5)) {
+                changed.setCharAt(r.between(0, n - 1), 'q');
+            }
+            int cut = r.between(Math.max(0, n - LENGTH_MAX), Math.min(n, LENGTH_MAX));
+            words[i] = changed.substring(0, cut);
+            words[i + 1] = changed.substring(cut);
+        }
+        return input((Object) words);
+    }
+
+    private static Input copies(String first, String second) {
+        String[] words = new String[94_000];
+        Arrays.setAll(words, i -> i % 2 == 0 ? first : second);
         return input((Object) words);
     }
 

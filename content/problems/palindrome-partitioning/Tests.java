@@ -5,7 +5,7 @@ import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int LENGTH_MAX = 30;
-    private static final int WAYS_MAX = 20_000;
+    private static final int WAYS_MAX = 32_768;
 
     @Override
     public void define(Suite suite) {
@@ -24,8 +24,10 @@ public final class Tests implements TestSuite {
         suite.edge("equal pieces", "xxyyxx");
         suite.edge("the longest palindrome at the start isn't the only one", "xxxyx");
         suite.edge("no palindrome but the letters", "abcdefghij");
+        suite.extreme("16 letters", "abcdefghhgfedcba");
         suite.random("two letters", 30, r -> input(r.word(r.between(1, 10), "ab")));
         suite.random("three letters", 25, r -> input(r.word(r.between(4, 12), "abc")));
+        suite.random("palindromes with two letters swapped", 30, Tests::swapped);
         suite.scale(
                 "all letters are equal",
                 IntStream.rangeClosed(9, 15).toArray(),
@@ -35,6 +37,19 @@ public final class Tests implements TestSuite {
                 IntStream.rangeClosed(25, LENGTH_MAX).toArray(),
                 (r, n) -> input(r.word(n, "abcdefghijklm")));
         suite.extreme("a long palindrome", "abcdefghijklmnonmlkjihgfedcba");
+        suite.extreme("16 letters, and only the middle isn't mirrored", "zyxwvutsrtuvwxyz");
+        suite.extreme("16 letters with many nested palindromes", "abbabaabbaababba");
+    }
+
+    private static Input swapped(Rand r) {
+        String half = r.word(r.between(4, 6), "abqz");
+        var text = new StringBuilder(half).reverse().append(r.pick("", "a")).append(half);
+        int i = r.between(1, text.length() - 2);
+        int j = r.between(1, text.length() - 2);
+        char kept = text.charAt(i);
+        text.setCharAt(i, text.charAt(j));
+        text.setCharAt(j, kept);
+        return input(text.toString());
     }
 
     static void valid(String text) {
@@ -56,6 +71,12 @@ public final class Tests implements TestSuite {
         }
         require(
                 ways[text.length()] <= WAYS_MAX,
-                "there are at most 20,000 ways to split text, not " + ways[text.length()]);
+                "there are at most 32,768 ways to split text, not " + ways[text.length()]);
+    }
+
+    static void known(String text) {
+        require(
+                text.length() <= 16,
+                "What if the text has 30 letters, but only a few palindromes?");
     }
 }

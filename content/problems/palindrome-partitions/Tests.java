@@ -1,5 +1,7 @@
 import static onsite.tests.Values.*;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -35,6 +37,21 @@ public final class Tests implements TestSuite {
         suite.scale("one letter", doubling(100, 5), (r, n) -> input("a".repeat(n)));
         suite.scale("two letters, then many", doubling(LETTERS_MAX / 16, 5), Tests::manyPieces);
         suite.scale("two letters in turn", doubling(100, 5), (r, n) -> input("ab".repeat(n / 2)));
+        suite.extreme(
+                "the same polynomial hash both ways",
+                thueMorse("ab") + thueMorse("ca") + thueMorse("ab"));
+        suite.extreme(
+                "2,000 letters, and no two form a palindrome", "abcd".repeat(LETTERS_MAX / 4));
+        suite.extreme(
+                "one other letter beside the middle", "a".repeat(300) + "b" + "a".repeat(299));
+        suite.extreme(
+                "runs of growing length",
+                IntStream.range(1, 40)
+                        .mapToObj(i -> "a".repeat(i) + "b")
+                        .collect(Collectors.joining()));
+        suite.extreme(
+                "long palindromes overlap",
+                "ab".repeat(150) + "a" + "ab".repeat(151) + "ba".repeat(70));
     }
 
     private static Input text(Rand r, int n, String letters) {
@@ -54,6 +71,15 @@ public final class Tests implements TestSuite {
     /// More than half as many pieces as letters are needed.
     private static Input manyPieces(Rand r, int n) {
         return input(r.word(n / 4, "ab") + r.word(n - n / 4, "abcdefghijklmnopqrstuvwxyz"));
+    }
+
+    /// 512 letters. Read backward, the two letters swap places.
+    private static String thueMorse(String letters) {
+        var text = new StringBuilder();
+        for (int i = 0; i < 512; i++) {
+            text.append(letters.charAt(Integer.bitCount(i) % 2));
+        }
+        return text.toString();
     }
 
     static void valid(String text) {

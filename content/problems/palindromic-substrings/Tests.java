@@ -21,10 +21,42 @@ public final class Tests implements TestSuite {
         suite.edge("the same palindrome twice", "abaxaba");
         suite.edge("palindromes overlap", "ababa");
         suite.edge("first and last letter match, but not the inside", "abcda");
+        suite.edge("long equal ends around a mismatch", "a".repeat(70) + "bc" + "a".repeat(70));
+        suite.edge(
+                "the whole alphabet, forward and backward",
+                "abcdefghijklmnopqrstuvwxyzyxwvutsrqponmlkjihgfedcba");
         suite.random("two letters", 60, r -> input(r.word(r.between(1, 11), "ab")));
         suite.random("three letters", 30, r -> input(r.word(r.between(5, 11), "abc")));
+        suite.random("palindromes inside palindromes", 40, Tests::mirrored);
         suite.scale("one letter", sizesUpTo(4_000), (r, n) -> input("a".repeat(n)));
         suite.scale("alternating letters", sizesUpTo(4_000), (r, n) -> input("ab".repeat(n / 2)));
+        suite.extreme("a part has the same polynomial hash as its reverse", hashedLikeItsReverse());
+    }
+
+    private static Input mirrored(Rand r) {
+        var text = new StringBuilder(r.word(2, "abz"));
+        while (text.length() < 30) {
+            var end = new StringBuilder(text.substring(r.between(0, text.length() / 2)));
+            text.append(r.word(r.between(0, 2), "abz")).append(end.reverse());
+        }
+        return input(text.toString());
+    }
+
+    /// The middle part minus its reverse is a product of factors 1 - x^k, which is 0 modulo 2^64
+    /// for every odd x.
+    private static String hashedLikeItsReverse() {
+        int[] product = new int[352];
+        product[0] = 1;
+        for (int k : ints(1, 2, 4, 8, 16, 32, 32, 32, 32, 64, 128)) {
+            for (int i = product.length - 1; i >= k; i--) {
+                product[i] -= product[i - k];
+            }
+        }
+        var middle = new StringBuilder();
+        for (int coefficient : product) {
+            middle.append((char) ('a' + Math.max(0, coefficient)));
+        }
+        return "z".repeat(176) + middle + "z".repeat(176);
     }
 
     static void valid(String s) {

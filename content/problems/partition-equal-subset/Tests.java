@@ -41,6 +41,8 @@ public final class Tests implements TestSuite {
         suite.random("few, larger sizes", 25, r -> input(r.ints(r.between(3, 6), 1, 15)));
         suite.random("more sizes", 40, r -> input(r.ints(r.between(8, 14), 1, 30)));
         suite.random("multiples of 3", 15, r -> multiples(r, r.between(3, 10), 3));
+        suite.random("large sizes close together", 40, r -> evenTotal(r, r.between(8, 14), 70));
+        suite.random("any sizes with an even total", 40, r -> evenTotal(r, r.between(7, 12), 1));
         suite.scale(
                 "no division, though the total is even",
                 doubling(NUMBERS_MAX * SUM_MAX / 32, 5),
@@ -49,6 +51,12 @@ public final class Tests implements TestSuite {
         suite.extreme(
                 "multiples of four and two ones",
                 IntStream.rangeClosed(-1, 61).map(i -> Math.max(1, 4 * i)).toArray());
+        suite.extreme(
+                "the largest even total that can't be halved",
+                IntStream.range(0, NUMBERS_MAX).map(i -> i == 0 ? 98 : 100).toArray());
+        suite.extreme("the only division separates 99 from 100", twoSizes(100, 99));
+        suite.extreme("many sizes of 99 and 100 without a division", twoSizes(98, 97));
+        suite.extreme("200 times 100", twoSizes(0, NUMBERS_MAX));
     }
 
     /// Counting the divisions overflows.
@@ -74,6 +82,16 @@ public final class Tests implements TestSuite {
         return input(nums);
     }
 
+    private static Input evenTotal(Rand r, int n, int low) {
+        int[] nums = r.ints(n, low, 99);
+        nums[0] += Arrays.stream(nums).sum() % 2;
+        return input(nums);
+    }
+
+    private static int[] twoSizes(int smaller, int larger) {
+        return IntStream.range(0, smaller + larger).map(i -> i < smaller ? 99 : 100).toArray();
+    }
+
     static void valid(int[] nums) {
         require(
                 nums.length >= 1 && nums.length <= NUMBERS_MAX,
@@ -81,5 +99,11 @@ public final class Tests implements TestSuite {
         requireAll(nums, 1, SUM_MAX, "nums");
         int sum = Arrays.stream(nums).sum();
         require(sum <= SUM_MAX, "the sum of nums is at most 40,000, not " + sum);
+    }
+
+    static void known(int[] nums) {
+        require(
+                Arrays.stream(nums).allMatch(num -> num <= 100),
+                "What if a single number can be as large as 40,000?");
     }
 }

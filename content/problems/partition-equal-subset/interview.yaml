@@ -27,7 +27,7 @@ clarifications:
 hints:
   - Add up the sizes in the second example. How much would each disk have to hold? When can you return false right away?
   - So you only have to fill one disk. What's the question you need to answer about it?
-  - There are up to 2²⁰⁰ subsets, but their sums are at most 40,000. If two subsets have the same sum, do you need to remember both?
+  - There are up to 2²⁰⁰ subsets, but their sums are at most 20,000. If two subsets have the same sum, do you need to remember both?
   - It's the subset sum problem, a special case of 0/1 knapsack. Use dynamic programming. reachable[s] says whether some of the numbers so far add up to s. For each number, update the sums from high to low.
 followUps:
   - question: How would you return which partition goes where?

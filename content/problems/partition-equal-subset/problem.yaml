@@ -6,3 +6,4 @@ aliases: [Partition Equal Subset Sum, LeetCode 416, subset sum, 0/1 knapsack, bi
 signature: "canPartition(nums: int[]) -> boolean"
 checker: exact
 complexity: {time: n, space: n, n: numbers times half their sum}
+limits: {python_skips: 2}

@@ -11,6 +11,10 @@ public final class Tests implements TestSuite {
         suite.edge("a chain of overlaps", "abacbdcede");
         suite.edge("single letters at both ends", "xabaz");
         suite.edge("the whole alphabet", "abcdefghijklmnopqrstuvwxyz");
+        suite.edge(
+                "overlaps chain the whole alphabet",
+                "abacbdcedfegfhgihjikjlkmlnmonpoqprqsrtsutvuwvxwyxzyz");
+        suite.edge("only the first letter comes back", "zabcdefghijklmnopqrstuvwxyz");
         suite.random("any letters", 30, r -> input(r.word(r.between(1, 10), "abcdefgz")));
         suite.random(
                 "several pieces",
@@ -20,6 +24,7 @@ public final class Tests implements TestSuite {
                                 r.word(r.between(1, 6), "xyz")
                                         + r.word(r.between(1, 6), "abc")
                                         + r.word(r.between(1, 6), "cde")));
+        suite.random("letters that drift through the alphabet", 40, Tests::drifting);
         suite.scale(
                 "four long pieces",
                 sizesUpTo(800_000),
@@ -29,6 +34,22 @@ public final class Tests implements TestSuite {
                                         + r.word(n / 4, "xyz")
                                         + r.word(n / 4, "m")
                                         + r.word(n / 4, "pq")));
+        suite.extreme(
+                "a letter comes back after a very long run", "a" + "b".repeat(1 << 19) + "ac");
+        suite.extreme(
+                "runs of 256 and 65,536 letters",
+                "z".repeat(257) + "y".repeat(65_537) + "x".repeat(256) + "w".repeat(65_536));
+    }
+
+    private static Input drifting(Rand r) {
+        int[] letters = r.permutation(26);
+        int n = r.between(20, 70);
+        var s = new StringBuilder();
+        for (int i = 0; i < n; i++) {
+            int ahead = r.chance(0.05) ? 6 : r.between(0, 1);
+            s.append((char) ('a' + letters[i * 20 / n + ahead]));
+        }
+        return input(s.toString());
     }
 
     static void valid(String s) {

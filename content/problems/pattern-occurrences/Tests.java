@@ -48,6 +48,13 @@ public final class Tests implements TestSuite {
         suite.edge("a dollar sign between two occurrences", "a$a", "a");
         suite.edge("a hash sign between two occurrences", "a#a", "a");
         suite.edge("spaces at both ends of the text", " a a ", "a ");
+        var separated = new StringBuilder("a");
+        for (char c = ' '; c <= '~'; c++) {
+            separated.append(c).append('a');
+        }
+        suite.edge("every character between two occurrences", separated.toString(), "a");
+        suite.edge("a Fibonacci word", fibonacci(610), fibonacci(87));
+        suite.edge("different words with the same common checksums", collisions(), "O".repeat(8));
         suite.random("two letters", 60, r -> search(r, r.between(1, 30), 6, "ab"));
         suite.random("three letters", 20, r -> search(r, r.between(10, 60), 8, "abc"));
         suite.random("repeated words", 40, Tests::repeatedWords);
@@ -99,6 +106,37 @@ public final class Tests implements TestSuite {
     private static Input manyOccurrences(Rand r, int n) {
         String word = r.pick("ab", "ba");
         return input(word.repeat(n / 2), word.repeat(n / 4));
+    }
+
+    private static String fibonacci(int n) {
+        String word = "a";
+        while (word.length() < n) {
+            word = word.replace("a", "ac").replace('b', 'a').replace('c', 'b');
+        }
+        return word.substring(0, n);
+    }
+
+    /// For each common base and modulus, a word with the polynomial checksum of eight times O, in
+    /// both directions: its letters differ from O by the digits of a multiple of the modulus.
+    private static String collisions() {
+        var text = new StringBuilder("O".repeat(8));
+        for (long modulus : longs(1_000_000_007, 1_000_000_009, 998_244_353, Integer.MAX_VALUE)) {
+            for (int base : ints(26, 27, 29, 31, 37, 53, 95, 97, 101, 127, 128, 131, 256, 257)) {
+                var word = new StringBuilder();
+                long multiple = 0;
+                do {
+                    word.setLength(0);
+                    multiple += modulus;
+                    for (long rest = multiple; word.length() < 8; ) {
+                        long digit = (rest + base / 2) % base - base / 2;
+                        word.append((char) ('O' + digit));
+                        rest = (rest - digit) / base;
+                    }
+                } while (word.chars().anyMatch(c -> c < ' ' || c > '~'));
+                text.append(word).append(word.reverse());
+            }
+        }
+        return text.toString();
     }
 
     static void valid(String text, String pattern) {

@@ -2,7 +2,8 @@ name: Pattern Occurrences
 difficulty: hard
 category: arrays-and-strings
 topics: [strings, string-matching, prefix-function]
-aliases: [Find the Index of the First Occurrence in a String, LeetCode 28, strstr, indexof, needle haystack, kmp, knuth-morris-pratt, z-function, rabin-karp, substring search]
+aliases: [Find the Index of the First Occurrence in a String, strstr, indexof, needle haystack, kmp, knuth-morris-pratt, z-function, rabin-karp, substring search]
+similarTo: [LeetCode 28]
 signature: "occurrences(text: string, pattern: string) -> int[]"
 checker: exact
 complexity: {time: n, space: n, n: characters of the text}

@@ -52,8 +52,15 @@ public final class Tests implements TestSuite {
                 "more is granted than required",
                 table(1, "grant 0 0", "grant 0 1", "grant 0 40", "hasAll 0 1", "hasAll 0 2"));
         suite.edge("every permission", everyPermission());
+        suite.edge(
+                "users and permissions with the same digits",
+                table(12, "grant 1 12", "check 11 2", "grant 11 2", "revoke 1 12", "mask 11"));
+        suite.edge(
+                "the highest permission and the next user's lowest",
+                table(2, "grant 0 62", "check 1 0", "toggle 1 0", "mask 0", "mask 1"));
         suite.random("one or two users", 60, r -> calls(r, r.between(1, 2), r.between(5, 40)));
         suite.random("more users", 20, r -> calls(r, r.between(3, 6), r.between(60, 120)));
+        suite.random("almost every permission", 20, Tests::almostEvery);
         suite.scale("grants, then checks", sizesUpTo(81_920), Tests::grantsThenChecks);
         suite.extreme(
                 "two users 65,536 apart",
@@ -121,6 +128,23 @@ public final class Tests implements TestSuite {
             }
         }
         return input(table.build());
+    }
+
+    /// A user gets all permissions, then loses one at a time and gets it back.
+    private static Input almostEvery(Rand r) {
+        var table = constructed(3);
+        for (int permission : r.permutation(PERMISSION_MAX + 1)) {
+            table.call(r.pick("grant", "toggle"), 1, permission);
+        }
+        for (int permission : r.distinctInts(10, 0, PERMISSION_MAX)) {
+            table.call(r.pick("revoke", "toggle"), 1, permission)
+                    .call("check", 1, permission)
+                    .call("hasAll", 1, Long.MAX_VALUE)
+                    .call("hasAll", 1, Long.MAX_VALUE - (1L << permission))
+                    .call("mask", 1)
+                    .call("grant", 1, permission);
+        }
+        return input(table.call("mask", 0).call("mask", 2).build());
     }
 
     static void valid(Calls table) {

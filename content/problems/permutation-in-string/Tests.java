@@ -27,14 +27,27 @@ public final class Tests implements TestSuite {
         suite.edge("the same sum of letter codes", "ad", "bcbc");
         suite.edge("the first and last letters of the alphabet", "az", "yzab");
         suite.edge("more than 127 equal letters", "a".repeat(150) + "b", "a".repeat(200) + "b");
+        suite.edge("the same sums of codes, squares, and cubes", "aehl", "bcjk");
+        suite.edge("the same product of letter codes", "bx", "ip");
+        suite.edge(
+                "one letter differs after 64 equal ones",
+                "a".repeat(64) + "y",
+                "a".repeat(64) + "z");
+        for (int base : ints(2, 4, 8, 10, 16, 26, 31, 32, 256)) {
+            suite.edge("counts that look alike as digits in base " + base, carried(base));
+        }
         suite.random("two letters", 50, r -> search(r, r.between(1, 6), r.between(1, 12), "ab"));
         suite.random("three letters", 50, r -> search(r, r.between(2, 6), r.between(5, 25), "xyz"));
         suite.random(
                 "many letters", 20, r -> search(r, r.between(1, 3), r.between(20, 60), "abcdefgz"));
+        suite.random("a permutation with one letter changed", 40, Tests::nearMiss);
         suite.scale("one letter is missing", sizesUpTo(LENGTH_MAX), Tests::missing);
         suite.scale("a permutation at the end", sizesUpTo(LENGTH_MAX), Tests::atTheEnd);
         suite.extreme(
                 "every window has the sum of the pattern", "b".repeat(12_000), "ac".repeat(12_000));
+        suite.extreme("counts that look alike as digits in base 65,536", carried(65_536));
+        suite.extreme(
+                "another letter 65,536 times", "b" + "a".repeat(65_536), "b" + "c".repeat(65_536));
     }
 
     private static Input search(Rand r, int patternLength, int textLength, String alphabet) {
@@ -52,6 +65,21 @@ public final class Tests implements TestSuite {
         String pattern = r.word(length - 1, "abc") + "z";
         String permutation = new StringBuilder(pattern).reverse().toString();
         return input(pattern, r.word(n - 2 * length, "abc") + permutation);
+    }
+
+    /// If counts are digits of one number, in either order, a carry makes two windows match.
+    private static Input carried(int base) {
+        return input("b".repeat(base + 1), "a".repeat(base) + "cza" + "c".repeat(base));
+    }
+
+    /// The new letter may be the old one.
+    private static Input nearMiss(Rand r) {
+        String letters = r.pick("abc", "amnz", "abcdefghijklmnopqrstuvwxyz");
+        String pattern = r.word(r.between(8, 30), letters);
+        String[] changed = pattern.split("");
+        changed[0] = r.word(1, letters);
+        r.shuffle(changed);
+        return input(pattern, r.word(5, letters) + String.join("", changed) + r.word(2, letters));
     }
 
     static void valid(String pattern, String text) {

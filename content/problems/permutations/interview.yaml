@@ -10,8 +10,8 @@ clarifications:
     phrasings:
       - Is lexicographic order required?
       - In which order do I return them?
-  - question: With 16 numbers, can there be 16! permutations?
-    answer: There are at most 13,000 different ones. Long inputs contain many equal numbers.
+  - question: How big can the result be?
+    answer: There are at most 8 numbers, so there are at most 40,320 permutations.
     phrasings:
       - How large can the output get?
       - Does the result fit in memory?

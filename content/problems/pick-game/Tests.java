@@ -29,6 +29,15 @@ public final class Tests implements TestSuite {
         suite.random("totals within reach", 60, r -> game(r, r.between(3, 8)));
         suite.random("any totals", 20, r -> input(r.between(1, 6), r.between(1, 30)));
         suite.scale("long play", ints(13, 14, 15, 16, 17, 18), (r, n) -> longPlay(n));
+        suite.extreme("nine numbers, a total that loses", 9, 26);
+        suite.extreme("ten numbers, a win between totals that lose", 10, 41);
+        suite.extreme("eleven numbers, a total that loses", 11, 43);
+        suite.extreme("eleven numbers, a win between totals that lose", 11, 44);
+        suite.extreme("twelve numbers, a total that loses", 12, 33);
+        suite.extreme("twelve numbers, a win late in the game", 12, 68);
+        suite.extreme("sixteen numbers, a total that wins", 16, 50);
+        suite.extreme("seventeen numbers, twice largest + 1 wins", 17, 36);
+        suite.extreme("the most numbers, a total that wins", LARGEST_MAX, 40);
     }
 
     private static Input game(Rand r, int largest) {

@@ -27,8 +27,17 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "too long for a 64-bit integer",
                 ints(1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 0, 1, 2, 3, 4, 9));
+        suite.edge("the largest 32-bit integer", digits("2147483647"));
+        suite.edge("2 to the power of 53", digits("9007199254740992"));
+        suite.edge("the largest unsigned 64-bit integer", digits("18446744073709551615"));
+        suite.edge("nineteen nines", digits("9".repeat(19)));
+        suite.edge(
+                "the carry stops at the first of the most digits",
+                digits("8" + "9".repeat(DIGITS_MAX - 1)));
+        suite.edge("one zero amid many nines", digits("9".repeat(300) + "0" + "9".repeat(300)));
         suite.random("short numbers", 30, r -> number(r, r.between(1, 6), r.between(0, 3)));
         suite.random("longer numbers", 20, r -> number(r, r.between(15, 60), r.between(0, 10)));
+        suite.random("runs of zeros and nines", 40, Tests::runs);
         suite.scale("any digits", sizesUpTo(DIGITS_MAX), (r, n) -> number(r, n, 0));
         suite.scale("only nines", sizesUpTo(DIGITS_MAX), (r, n) -> number(r, n, n));
     }
@@ -39,6 +48,18 @@ public final class Tests implements TestSuite {
         digits[0] = r.between(1, 9);
         Arrays.fill(digits, Math.max(0, n - nines), n, 9);
         return input(digits);
+    }
+
+    private static Input digits(String number) {
+        return input(number.chars().map(digit -> digit - '0').toArray());
+    }
+
+    private static Input runs(Rand r) {
+        var number = new StringBuilder(r.pick("1", "9"));
+        for (int i = r.between(1, 4); i > 0; i--) {
+            number.append(r.pick("0", "9").repeat(r.between(1, 20)));
+        }
+        return digits(number.toString());
     }
 
     static void valid(int[] digits) {

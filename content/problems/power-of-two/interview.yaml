@@ -5,7 +5,7 @@ clarifications:
       - What should I return for 0?
       - Can n be zero?
   - question: Can n be negative?
-    answer: Any signed 64-bit integer is possible. Negative numbers are never powers of two.
+    answer: Any signed 32-bit integer is possible. Negative numbers are never powers of two.
     phrasings:
       - Is n always positive?
       - What about the smallest 64-bit integer?

@@ -35,12 +35,18 @@ public final class Tests implements TestSuite {
         suite.edge("the largest products", ints(46_340, 46_339, -46_340));
         suite.edge("large numbers, but for two zeros", ints(GREATEST, 0, GREATEST, 0, -GREATEST));
         suite.edge("very many large numbers, but for two zeros", largeThenTwoZeros());
+        suite.edge("the product of all is 2³²", ints(65_536, 65_536));
+        suite.edge("31 times -2", thenOne(30, -2, -2));
+        suite.edge("the largest number among ones", ints(1, -1, GREATEST, 1, -1, -1));
         suite.random("small numbers", 40, r -> input(r.ints(r.between(2, 6), -3, 6)));
         suite.random("without zeros", 20, r -> input(r.ints(r.between(2, 8), 1, 9)));
         suite.random("longer lists", 20, r -> input(fewFactors(r, r.between(20, 60), 30)));
         suite.random("large numbers", 10, r -> input(r.ints(3, -46_340, 46_340)));
         suite.scale("no zero", sizesUpTo(50_000), (r, n) -> input(fewFactors(r, n, 7)));
         suite.scale("one zero", sizesUpTo(50_000), Tests::oneZero);
+        suite.extreme("257 zeros", thenOne(257, 0, 5));
+        suite.extreme("65,536 zeros", thenOne(65_536, 0, 5));
+        suite.extreme("very many ones, then another number", thenOne(140_000, 1, 3));
     }
 
     /// Ones and minus ones, and up to `twos` twos.
@@ -63,6 +69,13 @@ public final class Tests implements TestSuite {
     private static int[] largeThenTwoZeros() {
         int[] nums = new int[42];
         Arrays.fill(nums, 0, 40, GREATEST);
+        return nums;
+    }
+
+    private static int[] thenOne(int n, int value, int last) {
+        int[] nums = new int[n + 1];
+        Arrays.fill(nums, value);
+        nums[n] = last;
         return nums;
     }
 

@@ -31,8 +31,10 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "a long queue is read only after all values have come",
                 queue("1 2 3 4 5 6 7 8 9 - - - - - - - - - -"));
+        suite.edge("1,997 values wait", queue("5 " + "7 ".repeat(1_996) + "# - ?"));
         suite.random("short queues", 50, r -> calls(r, r.between(3, 30), 0.4));
         suite.random("growing queues", 20, r -> calls(r, r.between(20, 80), 0.6));
+        suite.random("the queue grows and shrinks in waves", 10, Tests::waves);
         suite.scale("a long queue, one in and one out", sizesUpTo(100_000), Tests::oneInOneOut);
         suite.scale("a long queue is looked at", sizesUpTo(100_000), Tests::looks);
         suite.scale("all values come, then leave", sizesUpTo(100_000), Tests::inThenOut);
@@ -100,6 +102,20 @@ public final class Tests implements TestSuite {
         return input(queue.build());
     }
 
+    private static Input waves(Rand r) {
+        var queue = constructed();
+        for (int wave = 1; wave <= 4; wave++) {
+            for (int i = r.between(10, 40 * wave); i > 0; i--) {
+                queue.call("enqueue", r.between(0, VALUE_MAX));
+            }
+            queue.call("size").call("peek");
+            for (int i = r.between(5, 40 * wave); i > 0; i--) {
+                queue.call("dequeue");
+            }
+        }
+        return input(queue.build());
+    }
+
     static void valid(Calls queue) {
         int calls = queue.calls().size();
         require(
@@ -112,5 +128,9 @@ public final class Tests implements TestSuite {
                         "values lie between 0 and 1,000,000,000, not " + call.intAt(0));
             }
         }
+    }
+
+    static void known(Calls queue) {
+        require(queue.calls().size() <= 2_000, "What if there are 200,000 calls?");
     }
 }

@@ -8,4 +8,4 @@ constructor: ""
 methods: ["enqueue(value: int)", "dequeue() -> int", "peek() -> int", "size() -> int"]
 knownAs: {StackQueue: MyQueue, enqueue: push, dequeue: pop}
 checker: exact
-complexity: {time: n, space: n, n: calls}
+complexity: {time: n, space: n, usual: n^2, n: calls}

@@ -31,9 +31,18 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "two ranges whose ends have the same digits", sums(filled(113, 1), "1-112 11-12"));
         suite.edge("the largest total", sums(filled(COUNT_MAX, VALUE_MAX), "0-199999 1-199998"));
+        suite.edge("every range of 40 days", everyRange(Rand.seeded(1), 40));
         suite.random("few days", 60, r -> questions(r, r.between(1, 6), r.between(1, 10), 9));
         suite.random("more days", 20, r -> questions(r, r.between(20, 60), 30, VALUE_MAX));
         suite.scale("long ranges", sizesUpTo(100_000), Tests::longRanges);
+        suite.extreme(
+                "ranges whose ends differ by powers of two",
+                sums(
+                        filled(131_072, 1),
+                        "0-100000 32768-100000 0-65537 1-1 1-65537 0-62 1-31 0-131071"));
+        suite.extreme(
+                "a loss of more than a billion",
+                sums(filled(110_001, -9_999), "0-110000 1-109999 110000-110000"));
     }
 
     /// Their total is odd and above 2^24.
@@ -73,6 +82,16 @@ public final class Tests implements TestSuite {
             sums.call("sum", r.between(0, n / 20), r.between(n - n / 20, n - 1));
         }
         return input(sums.build());
+    }
+
+    private static Calls everyRange(Rand r, int n) {
+        var sums = constructed(r.ints(n, -99, 99));
+        for (int from = 0; from < n; from++) {
+            for (int to = from; to < n; to++) {
+                sums.call("sum", from, to);
+            }
+        }
+        return sums.build();
     }
 
     static void valid(Calls sums) {

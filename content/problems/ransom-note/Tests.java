@@ -24,15 +24,25 @@ public final class Tests implements TestSuite {
         suite.edge("the first and the last letter of the alphabet", "az", "za");
         suite.edge("all letters are there, one too few times", "abcabc", "aabbcd");
         suite.edge("the whole alphabet", ALPHABET, ALPHABET);
+        suite.edge("256 copies are missing", "a".repeat(257), "a" + "b".repeat(256));
+        suite.edge("exactly 256 copies are there", "a", "a".repeat(256));
+        suite.edge(
+                "many copies of the neighboring letters", "b", "a".repeat(256) + "c".repeat(256));
         suite.random("few letters", 60, r -> any(r, r.between(1, 6), r.between(1, 12), "abc"));
         suite.random("cut out", 30, r -> cutOut(r, r.between(5, 40), r.between(1, 5)));
         suite.random("one letter is changed", 30, Tests::changed);
+        suite.random("many letters, one replaced", 40, Tests::replaced);
         suite.scale(
                 "the note needs the whole magazine",
                 sizesUpTo(LENGTH_MAX),
                 (r, n) -> cutOut(r, n, n));
         suite.extreme("the letters are in opposite orders", opposite());
         suite.extreme("one letter repeated many times", "a", "a".repeat(40_000));
+        suite.extreme(
+                "only the last of the most letters is missing",
+                "z".repeat(LENGTH_MAX),
+                "z".repeat(LENGTH_MAX - 1) + "y");
+        suite.extreme("40,000 copies are missing", "z".repeat(40_001), "z" + "y".repeat(40_000));
     }
 
     private static Input any(Rand r, int note, int magazine, String letters) {
@@ -67,6 +77,12 @@ public final class Tests implements TestSuite {
             note.repeat(letter, LENGTH_MAX / ALPHABET.length());
         }
         return input(note.toString(), note.reverse().toString());
+    }
+
+    private static Input replaced(Rand r) {
+        String magazine = r.word(r.between(30, 200), r.pick(ALPHABET, "xyz", "az"));
+        String note = note(r, magazine, magazine.length() - r.between(1, 3));
+        return input(note + magazine.charAt(0), magazine);
     }
 
     static void valid(String note, String magazine) {

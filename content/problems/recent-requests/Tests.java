@@ -34,6 +34,14 @@ public final class Tests implements TestSuite {
                 "time plus window does not fit into 32 bits",
                 pings(1_000_000_000, 1_500_000_000, 1_600_000_000, TIME_MAX));
         suite.edge("the largest time, many windows later", pings(7, 0, TIME_MAX - 7, TIME_MAX));
+        suite.edge(
+                "requests come faster and faster", steady(3_000, 20, i -> (int) Math.sqrt(i) * 3));
+        suite.edge(
+                "a burst after many requests have left",
+                steady(1_500, 10, i -> i < 150 ? i : i < 1_400 ? 150 : i - 1_249));
+        suite.edge(
+                "a large window ends to the millisecond",
+                pings(999_999_999, 1, 2, 999_999_999, 1_000_000_000, 1_000_000_001, 1_999_999_999));
         suite.random("few milliseconds", 40, r -> pings(r, r.between(1, 6), r.between(2, 25), 2));
         suite.random("steps near the window", 20, r -> pings(r, 10, r.between(5, 40), 11));
         suite.random("quiet and busy times", 20, Tests::uneven);

@@ -2,7 +2,8 @@ name: Recent Requests
 difficulty: easy
 category: stacks-and-queues
 topics: [queue, sliding-window, design]
-aliases: [Number of Recent Calls, LeetCode 933, LeetCode 362, hit counter, recentcounter, rate limiter]
+aliases: [Number of Recent Calls, hit counter, recentcounter, rate limiter]
+similarTo: [LeetCode 933, LeetCode 362]
 class: RecentRequests
 constructor: "window: int"
 methods: ["ping(time: int) -> int"]

@@ -20,6 +20,8 @@ public final class Tests implements TestSuite {
         suite.edge("a dead end with a cycle", trip("JFK ZRH JFK AMS BOS AMS"));
         suite.edge("a detour in the middle", trip("JFK OSL ZRH SEA OSL AMS"));
         suite.edge("codes that differ in the last letter", trip("JFK AAZ JFK AAB JFK AAA JFK"));
+        suite.extreme("9,000 equal round trips", trip("JFK ZRH ".repeat(9_000) + "JFK AMS"));
+        suite.extreme("round trips to 9,999 airports", roundTrips(9_999));
         suite.random(
                 "few airports",
                 40,
@@ -28,6 +30,15 @@ public final class Tests implements TestSuite {
                 "more airports",
                 40,
                 r -> walk(r, "JFK", r.between(5, 11), strings("JFK", "AMS", "BOS", "OSL", "ZRH")));
+        suite.random(
+                "codes with the same letters",
+                40,
+                r ->
+                        walk(
+                                r,
+                                "JFK",
+                                r.between(7, 11),
+                                strings("JFK", "KFJ", "AAZ", "ABA", "AZA", "BAA")));
         suite.scale(
                 "a large dead end",
                 sizesUpTo(20_000),
@@ -52,6 +63,16 @@ public final class Tests implements TestSuite {
         String[] stops = airports.split(" ");
         int[] order = Rand.seeded(airports.hashCode()).permutation(stops.length - 1);
         return input(Arrays.stream(order).mapToObj(i -> List.of(stops[i], stops[i + 1])).toList());
+    }
+
+    /// The trip ends at the airport that comes first alphabetically.
+    private static Input roundTrips(int n) {
+        var stops = new StringBuilder("JFK");
+        for (int i = 26 * 26 * 26 - n; i < 26 * 26 * 26; i++) {
+            stops.append(' ').append((char) ('A' + i / 676)).append((char) ('A' + i / 26 % 26));
+            stops.append((char) ('A' + i % 26)).append(" JFK");
+        }
+        return trip(stops + " AAA");
     }
 
     static void valid(List<List<String>> tickets) {

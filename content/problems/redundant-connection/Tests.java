@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.HashSet;
 import onsite.tests.*;
 
 /// Every network is a tree with one more cable.
@@ -12,14 +13,14 @@ public final class Tests implements TestSuite {
         suite.edge("two switches, two cables", edges("1-2 1-2"));
         suite.edge("two switches, two cables written in opposite ways", edges("1-2 2-1"));
         suite.edge("the larger number is written first", edges("3-2 1-3 2-1"));
-        suite.edge("a cable outside the loop is listed last", edges("1-2 2-3 3-1 3-4"));
-        suite.edge("the loop is listed first, then a tail", edges("1-2 3-1 2-3 3-4 4-5 6-5"));
+        suite.edge("a cable outside the loop is listed last", edges("1-2 2-3 1-3 3-4"));
+        suite.edge("the loop is listed first, then a tail", edges("1-2 1-3 2-3 3-4 4-5 5-6"));
         suite.edge("the loop is complete only at the end", edges("1-2 3-4 2-3 4-5 1-5"));
-        suite.edge("two groups are joined in the middle", edges("1-2 3-4 2-3 5-1 4-1"));
+        suite.edge("two groups are joined in the middle", edges("1-2 3-4 2-3 1-5 1-4"));
         suite.edge(
                 "two large groups are joined by their outer switches",
                 edges("1-2 2-3 4-5 5-6 1-4 3-6"));
-        suite.edge("three switches hang from a loop of four", edges("5-1 1-2 2-6 2-3 3-7 3-4 4-1"));
+        suite.edge("three switches hang from a loop of four", edges("1-5 1-2 2-6 2-3 3-7 3-4 1-4"));
         suite.edge(
                 "a star, then a cable between two of its outer switches",
                 edges("1-2 1-3 1-4 1-5 3-5"));
@@ -28,20 +29,25 @@ public final class Tests implements TestSuite {
                 edges("2-1 3-1 4-1 5-1 3-5"));
         suite.edge(
                 "a second cable to the centre of a star, listed in the middle",
-                edges("1-2 1-3 2-1 1-4 1-5"));
-        suite.edge("a line closed to a ring", edges("1-2 2-3 3-4 4-5 5-6 6-1"));
+                edges("1-2 1-3 1-2 1-4 1-5"));
+        suite.edge("a line closed to a ring", edges("1-2 2-3 3-4 4-5 5-6 1-6"));
         suite.edge(
                 "the ring's closing cable is listed before its last one",
-                edges("6-1 1-2 2-3 3-4 5-6 4-5"));
+                edges("1-6 1-2 2-3 3-4 5-6 4-5"));
         suite.edge("all cables lead towards the highest number", edges("1-4 2-4 3-4 1-2"));
         suite.edge(
                 "two parallel cables with others listed between and after",
-                edges("4-2 1-3 3-2 2-4 5-1"));
-        suite.random("small networks", 60, r -> network(r, r.between(2, 7)));
-        suite.random("larger networks", 20, r -> network(r, r.between(15, 50)));
-        suite.scale("star, centre written first", sizesUpTo(50_000), (r, n) -> star(r, n, true));
-        suite.scale("star, centre written last", sizesUpTo(50_000), (r, n) -> star(r, n, false));
-        suite.scale("ring", sizesUpTo(50_000), Tests::ring);
+                edges("2-4 1-3 2-3 2-4 1-5"));
+        suite.random("small networks", 80, r -> ordered(network(r, r.between(3, 8))));
+        suite.random("larger networks", 20, r -> ordered(network(r, r.between(15, 50))));
+        suite.random("ends in any order", 15, r -> network(r, r.between(2, 7)));
+        suite.random(
+                "a long cycle with branches", 40, r -> ordered(branches(r, r.between(12, 40))));
+        suite.scale("star, center first", sizesUpTo(50_000), (r, n) -> ordered(star(r, n, true)));
+        suite.scale("star, center last", sizesUpTo(50_000), (r, n) -> ordered(star(r, n, false)));
+        suite.scale("ring", sizesUpTo(50_000), (r, n) -> ordered(ring(r, n)));
+        suite.extreme("cables that read alike without a separator", starWith(120, 11, 12));
+        suite.extreme("more than 65,536 switches", starWith(66_000, 65_998, 65_999));
     }
 
     /// Cables written `u-v`, with a space between them, as the only argument.
@@ -95,9 +101,31 @@ public final class Tests implements TestSuite {
         for (int i = 0; i < n; i++) {
             edges[i] = ints(name[i] + 1, name[(i + 1) % n] + 1);
         }
-        if (r.chance(0.5)) {
-            edges[n - 1] = ints(edges[n - 1][1], edges[n - 1][0]);
+        return input((Object) edges);
+    }
+
+    /// The same cables, each with the smaller number first.
+    private static Input ordered(Input input) {
+        int[][] edges = (int[][]) input.arguments().getFirst();
+        Arrays.stream(edges).forEach(Arrays::sort);
+        return input((Object) edges);
+    }
+
+    private static Input branches(Rand r, int n) {
+        int cycle = r.between(6, n - 3);
+        int[][] edges = new int[n][];
+        Arrays.setAll(edges, i -> ints(i, i < cycle ? (i + 1) % cycle : r.between(i - 3, i - 1)));
+        edges = r.renamed(edges, n);
+        for (int[] edge : edges) {
+            Arrays.setAll(edge, end -> edge[end] + 1);
         }
+        return input((Object) edges);
+    }
+
+    /// A star around switch 1. The cable from a to b is the last but one.
+    private static Input starWith(int n, int a, int b) {
+        int[][] edges = new int[n][];
+        Arrays.setAll(edges, i -> i == n - 2 ? ints(a, b) : ints(1, Math.min(i + 2, n)));
         return input((Object) edges);
     }
 
@@ -121,6 +149,17 @@ public final class Tests implements TestSuite {
                     "each cable joins two different switches, not " + Arrays.toString(edge));
         }
         require(groups(edges) == 1, "every switch reaches every other");
+    }
+
+    static void known(int[][] edges) {
+        var pairs = new HashSet<String>();
+        for (int[] edge : edges) {
+            String pair = Math.min(edge[0], edge[1]) + "-" + Math.max(edge[0], edge[1]);
+            require(pairs.add(pair), "What if two cables connect the same two switches?");
+        }
+        require(
+                Arrays.stream(edges).allMatch(edge -> edge[0] < edge[1]),
+                "What if a cable lists the larger number first?");
     }
 
     private static int groups(int[][] edges) {

@@ -15,7 +15,14 @@ public final class Tests implements TestSuite {
         suite.edge("a letter after dot and star", "ab", ".*c");
         suite.edge("a matching star has to be skipped", "ab", "a*ab");
         suite.edge("a star can't jump over a letter", "aba", "a*");
+        suite.edge("249 stars match nothing", "z", "a*".repeat(249) + "z");
+        suite.edge(
+                "500 letters, only the last one differs", "a".repeat(500), "a".repeat(499) + "b");
+        suite.edge("500 dots", "xy".repeat(250), ".".repeat(500));
+        suite.edge("one dot too many", "a".repeat(499), ".".repeat(500));
+        suite.edge("a star gives back 300 letters", "a".repeat(310), "a*" + "a".repeat(300));
         suite.random("any patterns", 80, r -> input(r.word(r.between(1, 7), "ab"), pattern(r)));
+        suite.random("longer patterns that match or almost match", 80, Tests::almost);
         suite.scale(
                 "no match, with stars on both sides",
                 doubling(31, 5),
@@ -33,6 +40,23 @@ public final class Tests implements TestSuite {
             pattern.append(r.pick("a", "b", ".", "a*", "b*", ".*", "c*"));
         }
         return pattern.toString();
+    }
+
+    /// A string made from the pattern. In half of them, one letter is inserted or replaced.
+    private static Input almost(Rand r) {
+        var s = new StringBuilder("a");
+        var p = new StringBuilder("a");
+        for (int parts = r.between(6, 14); parts > 0; parts--) {
+            String letter = r.pick("a", "a", "b", "b", "c", ".");
+            boolean starred = r.chance(0.45);
+            p.append(letter).append(starred ? "*" : "");
+            s.append(r.word(starred ? r.between(0, 3) : 1, letter.equals(".") ? "abc" : letter));
+        }
+        if (r.chance(0.5)) {
+            int at = r.between(1, s.length());
+            s.replace(at, at + r.between(0, 1), r.word(1, "abc"));
+        }
+        return input(s.toString(), p.toString());
     }
 
     static void valid(String s, String p) {

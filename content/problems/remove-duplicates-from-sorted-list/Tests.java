@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -23,15 +24,26 @@ public final class Tests implements TestSuite {
         suite.edge("negative values", list(-9, -9, -4, -1, -1, 0));
         suite.edge("equal values above 127", list(1_000, 1_000, 2_000, 2_000, 2_000));
         suite.edge("the smallest and largest values", list(-VALUE_MAX, -VALUE_MAX, VALUE_MAX));
+        suite.edge("-100 and 100", list(-100, -100, 100, 100));
+        suite.edge("every value from -100 to 100 once", runs(-100, 201, 1));
+        suite.edge("every value from -100 to 100 twice", runs(-100, 201, 2));
+        suite.edge("each value 256 times", runs(-1, 3, 256));
         suite.random("short lists", 30, r -> sorted(r, r.between(0, 9), 3));
         suite.random("longer lists", 20, r -> sorted(r, r.between(15, 60), 20));
         suite.random("large values", 10, r -> sorted(r, r.between(5, 40), VALUE_MAX));
         suite.scale("few duplicates", sizesUpTo(NODES_MAX), (r, n) -> sorted(r, n, VALUE_MAX));
-        suite.scale("many duplicates", sizesUpTo(NODES_MAX), (r, n) -> sorted(r, n, n / 4));
+        suite.scale("many duplicates", sizesUpTo(NODES_MAX), (r, n) -> sorted(r, n, 100));
+        suite.extreme("each value 65,536 times", runs(0, 2, 65_536));
     }
 
     private static Input sorted(Rand r, int n, int bound) {
         return input(list(r.sortedInts(n, -bound, bound)));
+    }
+
+    private static ListValue runs(int first, int count, int copies) {
+        int[] values = new int[count * copies];
+        Arrays.setAll(values, i -> first + i / copies);
+        return list(values);
     }
 
     static void valid(ListValue head) {
@@ -47,5 +59,11 @@ public final class Tests implements TestSuite {
                             + " follows "
                             + values[i - 1]);
         }
+    }
+
+    static void known(ListValue head) {
+        require(
+                Arrays.stream(head.values()).allMatch(value -> Math.abs((long) value) <= 100),
+                "What if the values go up to a billion?");
     }
 }

@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -25,10 +26,19 @@ public final class Tests implements TestSuite {
         suite.edge("the first number is -1", ints(-1, -1, 3));
         suite.edge("the order by text is not the order by value", ints(-10, -9, 2, 2, 10, 10, 33));
         suite.edge("the largest and smallest ids", ints(-ID_MAX, -ID_MAX, ID_MAX, ID_MAX));
+        suite.edge("-100 and 100", ints(-100, -100, 100, 100));
+        suite.edge("every value once", IntStream.rangeClosed(-100, 100).toArray());
+        suite.edge("every value twice", IntStream.range(0, 402).map(i -> i / 2 - 100).toArray());
+        suite.edge("256 copies of each value", IntStream.range(0, 768).map(i -> i / 256).toArray());
         suite.random("many copies", 25, r -> batch(r, r.between(0, 12), 4));
         suite.random("few copies", 15, r -> batch(r, r.between(10, 60), 100));
         suite.random("large ids", 10, r -> largeIds(r, r.between(1, 15)));
-        suite.scale("eight copies on average", sizesUpTo(500_000), (r, n) -> batch(r, n, n / 16));
+        suite.random("single values between long runs", 30, Tests::unevenRuns);
+        suite.scale("small ids", sizesUpTo(500_000), (r, n) -> batch(r, n, 100));
+        suite.scale("eight copies on average", sizesUpTo(250_000), (r, n) -> batch(r, n, n / 16));
+        suite.extreme(
+                "262,144 copies between two single values",
+                IntStream.range(-1, 262_145).map(i -> Math.floorDiv(i, 262_144)).toArray());
     }
 
     private static Input batch(Rand r, int n, int bound) {
@@ -43,6 +53,13 @@ public final class Tests implements TestSuite {
         return input(nums);
     }
 
+    private static Input unevenRuns(Rand r) {
+        return input(
+                Arrays.stream(r.sortedDistinctInts(r.between(3, 9), -100, 100))
+                        .flatMap(id -> IntStream.generate(() -> id).limit(r.pick(1, 1, 2, 16, 33)))
+                        .toArray());
+    }
+
     static void valid(int[] nums) {
         require(nums.length <= 500_000, "nums has 0 to 500,000 numbers");
         requireAll(nums, -ID_MAX, ID_MAX, "nums");
@@ -51,5 +68,12 @@ public final class Tests implements TestSuite {
                     nums[i - 1] <= nums[i],
                     "nums is in ascending order, but " + nums[i] + " follows " + nums[i - 1]);
         }
+    }
+
+    static void known(int[] nums) {
+        require(nums.length > 0, "What if the array is empty?");
+        require(
+                Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= 100),
+                "What if the values go up to a billion?");
     }
 }

@@ -16,7 +16,7 @@ clarifications:
       - Are there at most two copies?
       - Can all values be equal?
   - question: What should I return for an empty array?
-    answer: Return 0.
+    answer: The array has at least one element.
     phrasings:
       - Can the input be empty?
       - What if there are no events?

@@ -28,6 +28,8 @@ public final class Tests implements TestSuite {
         suite.edge("negative values", list(-7, 7, -7), -7);
         suite.edge("the largest value", list(VALUE_MAX, -VALUE_MAX, VALUE_MAX), VALUE_MAX);
         suite.edge("a huge value next to val", list(1, 999_999_999), 1_000_000_000);
+        suite.edge("other values contain the digits of val", list(11, 1, 21, 12, -1, 1, 101), 1);
+        suite.edge("other values share the lowest bits of val", list(261, 5, 65_541, -65_531), 5);
         suite.random("short lists", 40, r -> mixed(r, r.between(0, 8), 2));
         suite.random("longer lists", 20, r -> mixed(r, r.between(15, 60), 4));
         suite.scale("the second half goes", sizesUpTo(NODES_MAX), Tests::secondHalf);

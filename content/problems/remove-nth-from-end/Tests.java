@@ -33,6 +33,10 @@ public final class Tests implements TestSuite {
                 "the first of 1,000",
                 list(IntStream.range(0, 1_000).map(i -> i % 100).toArray()),
                 1_000);
+        suite.extreme(
+                "k is above 100,000",
+                list(IntStream.range(0, 100_010).map(i -> i % 7).toArray()),
+                100_005);
         suite.random("short lists", 40, r -> snapshots(r, r.between(1, 7), 3));
         suite.random("longer lists", 20, r -> snapshots(r, r.between(10, 60), VALUE_MAX));
         suite.scale(

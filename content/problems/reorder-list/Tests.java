@@ -27,11 +27,15 @@ public final class Tests implements TestSuite {
         suite.edge("1,001 nodes", list(IntStream.range(0, 1_001).map(i -> i % 101).toArray()));
         suite.random("short logs", 40, r -> segments(r, r.between(1, 9), 9));
         suite.random("longer logs", 20, r -> segments(r, r.between(10, 60), VALUE_MAX));
+        suite.random("many nodes with few values", 30, r -> segments(r, r.between(10, 40), 1));
         suite.scale("long logs", sizesUpTo(100_000), (r, n) -> segments(r, n, VALUE_MAX));
         suite.scale(
                 "long logs, odd lengths",
                 sizesUpTo(100_000),
                 (r, n) -> segments(r, n - 1, VALUE_MAX));
+        suite.extreme(
+                "more than 100,000 nodes",
+                list(IntStream.range(0, 100_003).map(i -> i % 7).toArray()));
     }
 
     private static Input segments(Rand r, int n, int bound) {

@@ -33,11 +33,17 @@ public final class Tests implements TestSuite {
         suite.edge("1,000 nodes in groups of 7", list(bytes(1_000)), 7);
         suite.edge("1,000 nodes in groups of 500", list(bytes(1_000)), 500);
         suite.edge("1,000 nodes in groups of 501", list(bytes(1_000)), 501);
+        suite.edge("1,024 nodes in groups of 256", list(bytes(1_024)), 256);
+        suite.edge("one node less than four groups of 257", list(bytes(1_027)), 257);
         suite.random("short lists", 60, r -> words(r, r.between(0, 9), r.between(1, 5)));
         suite.random("longer lists", 20, r -> words(r, r.between(10, 60), r.between(1, 25)));
         suite.scale("groups of two", sizesUpTo(100_000), (r, n) -> words(r, n, 2));
         suite.scale("groups of 300", sizesUpTo(100_000), (r, n) -> words(r, n, 300));
         suite.scale("one group", sizesUpTo(100_000), (r, n) -> words(r, n, n));
+        suite.extreme(
+                "one node less than two very large groups",
+                list(Rand.seeded(1).ints(131_073, 0, 9)),
+                65_537);
     }
 
     private static int[] bytes(int n) {
@@ -53,5 +59,10 @@ public final class Tests implements TestSuite {
         require(head.cycle() < 0, "the list has no cycle");
         requireAll(head.values(), 0, BYTE_MAX, "head");
         require(k >= 1 && k <= NODES_MAX, "k lies between 1 and 200,000, not " + k);
+    }
+
+    static void known(ListValue head, int k) {
+        require(head.values().length > 0, "What if the list is empty?");
+        require(k <= head.values().length, "What if k is larger than the list?");
     }
 }

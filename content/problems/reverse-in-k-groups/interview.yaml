@@ -10,7 +10,7 @@ clarifications:
       - Is O(k) space OK?
       - Can I use recursion?
   - question: Can k be larger than the list?
-    answer: k can be larger than the list. Then there's no complete group, and the list stays the same.
+    answer: k is at most the number of nodes, so there's at least one complete group.
     phrasings:
       - What if k is too large?
       - Is there at least one full group?

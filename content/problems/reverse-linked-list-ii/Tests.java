@@ -31,6 +31,11 @@ public final class Tests implements TestSuite {
                 "a long part that starts far from the head",
                 sizesUpTo(NODES_MAX),
                 (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX)), n / 4, n - 1));
+        suite.extreme(
+                "a short part beyond position 131,072",
+                list(IntStream.range(0, 131_100).map(i -> i % 10).toArray()),
+                131_080,
+                131_097);
     }
 
     private static Input part(Rand r, int n, int bound) {

@@ -23,6 +23,12 @@ public final class Tests implements TestSuite {
         suite.edge("zeros at both ends", list(0, 0, 5, 0));
         suite.edge("the largest and smallest values", list(VALUE_MAX, -VALUE_MAX, 0, VALUE_MAX));
         suite.edge("1,500 nodes", list(IntStream.range(0, 1_500).map(i -> i % 100).toArray()));
+        suite.edge(
+                "only one pair near the middle isn't mirrored",
+                list(IntStream.range(0, 40).map(i -> i == 18 ? 1 : 0).toArray()));
+        suite.extreme(
+                "more than 100,000 nodes, almost all equal",
+                list(IntStream.range(0, 100_010).map(i -> i == 100_008 ? 1 : 0).toArray()));
         suite.random("short lists", 30, r -> log(r, r.between(0, 8), 5));
         suite.random("longer lists", 20, r -> log(r, r.between(15, 60), VALUE_MAX));
         suite.scale("long logs", sizesUpTo(100_000), (r, n) -> log(r, n, VALUE_MAX));

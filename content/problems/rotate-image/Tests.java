@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -26,6 +27,7 @@ public final class Tests implements TestSuite {
                 given(ints(PIXEL_MAX, -PIXEL_MAX), ints(0, PIXEL_MAX)));
         suite.random("small images", 30, r -> image(r, r.between(1, 6)));
         suite.random("larger images", 10, r -> image(r, r.between(7, 15)));
+        suite.random("almost all pixels are equal", 30, Tests::almostPlain);
         suite.scale(
                 "square images",
                 ints(50 * 50, 71 * 71, 100 * 100, 141 * 141, 200 * 200, 400 * 400),
@@ -50,6 +52,19 @@ public final class Tests implements TestSuite {
         int[][] matrix = new int[side][];
         for (int row = 0; row < side; row++) {
             matrix[row] = r.ints(side, -PIXEL_MAX, PIXEL_MAX);
+        }
+        return given(matrix);
+    }
+
+    private static Input almostPlain(Rand r) {
+        int side = r.between(4, 12);
+        int[][] matrix = new int[side][side];
+        int background = r.pick(-PIXEL_MAX, -1, 0, PIXEL_MAX);
+        for (int[] row : matrix) {
+            Arrays.fill(row, background);
+        }
+        for (int i = r.between(1, 3); i > 0; i--) {
+            matrix[r.between(0, side - 1)][r.between(0, side - 1)] = r.pick(-PIXEL_MAX, 1, 999);
         }
         return given(matrix);
     }

@@ -48,6 +48,16 @@ public final class Tests implements TestSuite {
                 "only the 70th of 80 nodes differs",
                 leftChain(80, depth -> 1),
                 leftChain(80, depth -> depth == 69 ? 2 : 1));
+        suite.edge(
+                "the largest value on different sides",
+                tree(1, VALUE_MAX),
+                tree(1, null, VALUE_MAX));
+        suite.edge(
+                "the smallest value on different sides",
+                tree(1, -VALUE_MAX),
+                tree(1, null, -VALUE_MAX));
+        suite.edge("values that differ by 256", tree(1, 2, 3), tree(1, 2, 259));
+        suite.edge("different values with the same hash code", tree(1, 0), tree(0, 31));
         suite.random(
                 "small trees",
                 40,
@@ -57,6 +67,8 @@ public final class Tests implements TestSuite {
                                 r.binaryTree(r.between(0, 3), 1, 2)));
         suite.random("equal trees", 20, r -> twice(r.binaryTree(r.between(1, 30), -9, 9)));
         suite.random("one value differs", 20, r -> withOneChange(r, r.between(1, 30)));
+        suite.random("one link of a long chain is on the other side", 30, Tests::withOneTurn);
+        suite.random("two values are exchanged", 30, Tests::withExchange);
         suite.scale(
                 "equal chains to the left",
                 sizesUpTo(50_000),
@@ -69,6 +81,18 @@ public final class Tests implements TestSuite {
                 "equal full trees",
                 sizesUpTo(50_000),
                 (r, n) -> twice(filledTree(n, i -> r.between(-99, 99))));
+        suite.extreme(
+                "a Thue-Morse chain and its opposite",
+                leftChain(2_048, depth -> Integer.bitCount(depth) % 2),
+                leftChain(2_048, depth -> 1 - Integer.bitCount(depth) % 2));
+        suite.extreme(
+                "only the last of 100,000 nodes differs",
+                filledTree(NODES_MAX, i -> 0),
+                filledTree(NODES_MAX, i -> i == NODES_MAX - 1 ? 1 : 0));
+        suite.edge(
+                "the same depth and column, but another parent",
+                tree(1, 1, 1, null, 1),
+                tree(1, 1, 1, null, null, 1));
     }
 
     private static Input twice(TreeValue tree) {
@@ -84,6 +108,24 @@ public final class Tests implements TestSuite {
         }
         levels.set(i, levels.get(i) + r.pick(-1, 1));
         return input(tree, new TreeValue(levels));
+    }
+
+    private static Input withOneTurn(Rand r) {
+        int n = r.between(8, 150);
+        TreeValue tree = zigzag(n, depth -> 1);
+        List<Integer> levels = new ArrayList<>(tree.levels());
+        int left = 2 * r.between(1, n - 2) - 1;
+        levels.add(left, levels.remove(left + 1));
+        return input(tree, new TreeValue(levels));
+    }
+
+    private static Input withExchange(Rand r) {
+        int n = r.between(7, 63);
+        int[] values = r.ints(n, 0, 9);
+        int[] at = r.distinctInts(2, 0, n - 1);
+        return input(
+                filledTree(n, i -> values[i]),
+                filledTree(n, i -> values[i == at[0] ? at[1] : i == at[1] ? at[0] : i]));
     }
 
     static void valid(TreeValue p, TreeValue q) {

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -47,8 +48,12 @@ public final class Tests implements TestSuite {
         suite.random("larger", 25, r -> matrix(r, r.between(3, 12), r.between(3, 12), 150));
         suite.random(
                 "large numbers", 10, r -> matrix(r, r.between(1, 6), r.between(1, 6), GREATEST));
+        suite.random("long rows with repeated values", 30, Tests::repeated);
+        suite.random("close values and two outliers", 30, Tests::outliers);
         suite.scale("one column", sizesUpTo(VALUES_MAX), (r, n) -> large(r, n, 1));
         suite.scale("a hundred columns", sizesUpTo(VALUES_MAX), (r, n) -> large(r, n / 100, 100));
+        suite.extreme("near the end of one long row", counting(1, 100_003), 100_001);
+        suite.extreme("near the end of one long column", counting(70_000, 1), 69_998);
     }
 
     /// Contains the target about half of the time.
@@ -71,6 +76,30 @@ public final class Tests implements TestSuite {
             matrix[i / columns][i % columns] = sorted[i];
         }
         return matrix;
+    }
+
+    private static Input repeated(Rand r) {
+        int[][] matrix = new int[r.between(1, 4)][];
+        int columns = r.between(8, 40);
+        for (int row = 0; row < matrix.length; row++) {
+            matrix[row] = r.sortedInts(columns, 10 * row, 10 * row + r.pick(0, 3, 9));
+        }
+        return input(matrix, r.pick(matrix[r.between(0, matrix.length - 1)]) + r.pick(0, 0, 1));
+    }
+
+    private static Input outliers(Rand r) {
+        int rows = r.between(2, 20);
+        int columns = r.between(2, 12);
+        int low = r.pick(LEAST + 1, 0, GREATEST - 500);
+        int[] sorted = r.sortedDistinctInts(rows * columns, low, low + 2 * rows * columns);
+        int target = r.pick(sorted) + r.between(0, 1);
+        sorted[0] = LEAST;
+        sorted[sorted.length - 1] = GREATEST;
+        return input(folded(sorted, rows, columns), target);
+    }
+
+    private static int[][] counting(int rows, int columns) {
+        return folded(IntStream.range(0, rows * columns).toArray(), rows, columns);
     }
 
     static void valid(int[][] matrix, int target) {

@@ -1,11 +1,13 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int LENGTH_MAX = 100_000;
     private static final int LEAST = Integer.MIN_VALUE;
     private static final int GREATEST = Integer.MAX_VALUE;
+    private static final int KNOWN_MAX = 1_000_000_000;
 
     @Override
     public void define(Suite suite) {
@@ -42,8 +44,11 @@ public final class Tests implements TestSuite {
                 ints(2_000_000_000, -2_000_000_000, 1_500_000_000, -1_500_000_000));
         suite.random("short", 60, r -> ring(r, r.between(1, 8), 10));
         suite.random("longer", 20, r -> ring(r, r.between(10, 40), 60));
-        suite.random("large numbers", 10, r -> ring(r, r.between(3, 30), GREATEST));
+        suite.random("large numbers", 10, r -> ring(r, r.between(3, 30), KNOWN_MAX));
+        suite.random("any 32-bit numbers", 10, r -> ring(r, r.between(3, 30), GREATEST));
+        suite.random("the drop is near an end, and every value is a target", 30, Tests::nearAnEnd);
         suite.scale("as many targets as numbers", sizesUpTo(200_000), Tests::large);
+        suite.extreme("one number is far above all others", outlier(36_000));
     }
 
     /// About half of the targets are there.
@@ -59,8 +64,8 @@ public final class Tests implements TestSuite {
     }
 
     private static Input large(Rand r, int n) {
-        int[] ring = rotated(r, n / 2, LEAST, GREATEST);
-        int[] targets = r.ints(n / 2, LEAST, GREATEST);
+        int[] ring = rotated(r, n / 2, -KNOWN_MAX, KNOWN_MAX);
+        int[] targets = r.ints(n / 2, -KNOWN_MAX, KNOWN_MAX);
         for (int i = 0; i < targets.length; i += 5) {
             targets[i] = r.pick(ring);
         }
@@ -75,6 +80,23 @@ public final class Tests implements TestSuite {
             ring[(i + places) % n] = sorted[i];
         }
         return ring;
+    }
+
+    private static Input nearAnEnd(Rand r) {
+        int n = r.between(7, 70);
+        int places = n + r.between(-2, 2);
+        int[] ring = new int[n];
+        Arrays.setAll(ring, i -> 2 * ((i + places) % n) - n);
+        int[] targets = new int[2 * n + 1];
+        Arrays.setAll(targets, i -> i - n - 1);
+        return input(ring, targets);
+    }
+
+    /// Not rotated. A guess from the values at both ends of a range is always far off.
+    private static Input outlier(int n) {
+        int[] ring = new int[n];
+        Arrays.setAll(ring, i -> i < n - 1 ? i : KNOWN_MAX);
+        return input(ring, Rand.seeded(1).ints(n, n / 2, n));
     }
 
     static void valid(int[] ring, int[] targets) {
@@ -93,5 +115,15 @@ public final class Tests implements TestSuite {
             }
         }
         require(drops == 1, "ring is an ascending array, rotated by some places");
+    }
+
+    static void known(int[] ring, int[] targets) {
+        require(
+                isWithinABillion(ring) && isWithinABillion(targets),
+                "What if the values can be any 32-bit integer?");
+    }
+
+    private static boolean isWithinABillion(int[] values) {
+        return Arrays.stream(values).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX);
     }
 }

@@ -72,6 +72,12 @@ public final class Tests implements TestSuite {
         suite.random("more places", 30, r -> near(r, r.between(2, 6)));
         suite.random("on one line", 20, Tests::collinear);
         suite.random("near the far corners", 30, Tests::far);
+        suite.random(
+                "long and almost parallel",
+                20,
+                r -> mapped(r, 165_580_141, 102_334_155, 102_334_155, 63_245_986));
+        suite.random("on a large slanted grid", 20, Tests::slanted);
+        suite.random("multiples of a power of two", 10, r -> mapped(r, 1 << 28, 0, 0, 1 << 28));
         suite.scale("many pairs", sizesUpTo(10_000), Tests::mixed);
     }
 
@@ -129,6 +135,26 @@ public final class Tests implements TestSuite {
                             case 1 -> farPair(r);
                             default -> onLine(r, 10_000_000);
                         });
+        return input((Object) pairs);
+    }
+
+    private static Input slanted(Rand r) {
+        int[] steps = r.ints(4, -FAR / 6, FAR / 6);
+        return mapped(r, steps[0], steps[1], steps[2], steps[3]);
+    }
+
+    /// Small pairs on the grid whose two steps are (ux, uy) and (vx, vy).
+    private static Input mapped(Rand r, int ux, int uy, int vx, int vy) {
+        int[][] pairs = new int[20][8];
+        for (int[] pair : pairs) {
+            int width = r.between(0, 2);
+            for (int i = 0; i < 8; i += 2) {
+                int u = r.between(-3, 3);
+                int v = r.between(-width, width);
+                pair[i] = u * ux + v * vx;
+                pair[i + 1] = u * uy + v * vy;
+            }
+        }
         return input((Object) pairs);
     }
 

@@ -27,9 +27,14 @@ public final class Tests implements TestSuite {
         suite.edge("the last level has gaps", tree(1, 2, 3, null, 4, 5, null, 6, null, null, 7));
         suite.edge("a long chain to the right", rightChain(70, i -> i));
         suite.edge("the maximum depth", zigzag(LEVELS_MAX, i -> i % 10));
+        suite.edge("the maximum depth, to the left", leftChain(LEVELS_MAX, i -> -VALUE_MAX));
+        suite.edge("the maximum depth, to the right", rightChain(LEVELS_MAX, i -> VALUE_MAX));
         suite.random("small trees", 30, r -> nodes(r, r.between(0, 9), 3));
         suite.random("larger trees", 15, r -> nodes(r, r.between(15, 60), VALUE_MAX));
+        suite.random("many nodes with one value", 20, r -> nodes(r, r.between(15, 60), 0));
         suite.scale("random trees", sizesUpTo(NODES_MAX), (r, n) -> nodes(r, n, VALUE_MAX));
+        suite.extreme("every value once", filledTree(2 * VALUE_MAX + 1, i -> i - VALUE_MAX));
+        suite.extreme("100,000 zeros on full levels", filledTree(NODES_MAX, i -> 0));
     }
 
     private static Input nodes(Rand r, int n, int bound) {

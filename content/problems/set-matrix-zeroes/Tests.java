@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -51,6 +52,10 @@ public final class Tests implements TestSuite {
                         ints(Integer.MIN_VALUE, Integer.MAX_VALUE, -1),
                         ints(Integer.MIN_VALUE, 5, -1),
                         ints(3, Integer.MAX_VALUE, 0)));
+        suite.edge(
+                "products that are 0 in 64 bits",
+                given(ints(1 << 30, 1 << 30, 16), ints(1 << 30, 1 << 30, 16), ints(16, 16, -32)));
+        suite.edge("round numbers and those near the limits stay", markers());
         suite.random("small matrices", 60, r -> matrix(r, r.between(1, 5), r.between(1, 5), 0.12));
         suite.random(
                 "larger matrices", 20, r -> matrix(r, r.between(5, 12), r.between(5, 12), 0.02));
@@ -63,6 +68,7 @@ public final class Tests implements TestSuite {
                 ints(3_200, 6_400, 12_800, 25_600, 51_200, COUNT_MAX),
                 (r, n) -> matrix(r, 100, n / 100, 20.0 / n));
         suite.extreme("two long columns, one with many zeros", tall(70_000));
+        suite.extreme("two long rows, one with many zeros", wide(70_000));
     }
 
     /// The whole input is one argument.
@@ -84,6 +90,28 @@ public final class Tests implements TestSuite {
     private static Input tall(int rows) {
         int[][] matrix = new int[rows][];
         Arrays.setAll(matrix, row -> ints(row % 3 / 2, 1));
+        return given(matrix);
+    }
+
+    /// Values that a solution might use to mark elements, in a row without zeros.
+    private static Input markers() {
+        var values = IntStream.builder();
+        for (int step = -2; step <= 2; step++) {
+            for (long power = 10; power <= 1_000_000_000; power *= 10) {
+                values.add((int) power + step).add((int) -power + step);
+            }
+            values.add(Integer.MAX_VALUE + step).add((1 << 30) + step).add(-(1 << 30) + step);
+        }
+        int[] first = values.add(Integer.MIN_VALUE + 2).add(1_000_000_007).add(1).build().toArray();
+        int[] second = first.clone();
+        second[second.length - 1] = 0;
+        return given(first, second);
+    }
+
+    private static Input wide(int columns) {
+        int[][] matrix = new int[2][columns];
+        Arrays.fill(matrix[0], 1);
+        Arrays.setAll(matrix[1], column -> column % 3 / 2);
         return given(matrix);
     }
 

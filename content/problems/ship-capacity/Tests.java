@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import onsite.tests.*;
 
@@ -40,20 +41,35 @@ public final class Tests implements TestSuite {
         suite.random("small sizes", 60, r -> queue(r, r.between(1, 10), 6));
         suite.random("larger sizes", 20, r -> queue(r, r.between(10, 30), 100));
         suite.random("very large sizes", 10, r -> queue(r, r.between(3, 12), SIZE_MAX));
-        suite.scale("fifty per night", sizesUpTo(25_000), (r, n) -> large(r, n, n / 50));
+        suite.random("tiny and large sizes", 40, Tests::uneven);
+        suite.scale("three nights", sizesUpTo(25_000), (r, n) -> large(r, n, 3));
         suite.scale("two per night", sizesUpTo(25_000), (r, n) -> large(r, n, n / 2));
         suite.extreme(
                 "a large odd total in one night",
-                IntStream.range(0, 2_001).map(i -> 9_999).toArray(),
+                IntStream.range(0, 40_001).map(i -> 499).toArray(),
                 1);
+        suite.extreme(
+                "the largest total in one night",
+                IntStream.range(0, ARCHIVES_MAX).map(i -> 500).toArray(),
+                1);
+        suite.extreme(
+                "one night fewer than very many archives",
+                IntStream.range(0, 70_000).map(i -> 9).toArray(),
+                69_999);
     }
 
     private static Input queue(Rand r, int n, int sizeMax) {
-        return input(r.ints(n, 1, sizeMax), r.between(1, n + 1));
+        return input(r.ints(n, 1, sizeMax), r.between(1, n));
     }
 
     private static Input large(Rand r, int n, int nights) {
-        return input(r.ints(n, 1, SIZE_MAX), nights);
+        return input(r.ints(n, 1, 500), nights);
+    }
+
+    private static Input uneven(Rand r) {
+        int[] sizes = new int[r.between(8, 30)];
+        Arrays.setAll(sizes, i -> r.pick(1, 2, 250, 251, 499, 500, 500));
+        return input(sizes, r.between(2, sizes.length - 1));
     }
 
     static void valid(int[] sizes, int nights) {
@@ -64,5 +80,12 @@ public final class Tests implements TestSuite {
         require(
                 nights >= 1 && nights <= NIGHTS_MAX,
                 "nights lies between 1 and 100,000, not " + nights);
+    }
+
+    static void known(int[] sizes, int nights) {
+        require(nights <= sizes.length, "What if there are more nights than archives?");
+        require(
+                Arrays.stream(sizes).allMatch(size -> size <= 500),
+                "What if an archive can have a size of 10,000?");
     }
 }

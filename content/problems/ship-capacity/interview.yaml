@@ -11,7 +11,7 @@ clarifications:
       - Does it have to be exactly that many nights?
       - What if I finish early?
   - question: Can there be more nights than archives?
-    answer: There may be more nights than archives. Then the largest archive determines the capacity.
+    answer: That only happens in the follow-up. Then the largest archive determines the capacity.
     phrasings:
       - Is nights at most the number of archives?
       - What if I have more time than I need?

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -74,11 +75,17 @@ public final class Tests implements TestSuite {
                 "#.##.#",
                 "..#..#",
                 "......");
+        mesh(suite, "the longest row", ".".repeat(SIDE_MAX));
+        mesh(suite, "the longest column", ".".repeat(SIDE_MAX).split(""));
         suite.random("small meshes", 60, r -> scattered(r, 4, 0.3));
         suite.random("narrow meshes", 20, r -> narrow(r));
         suite.random("larger meshes", 20, r -> scattered(r, 7, 0.4));
+        suite.random(
+                "mazes with a few loops", 40, r -> maze(r, r.between(3, 12), r.between(3, 12)));
         suite.scale("winding corridor", sizesUpTo(70_400), (r, n) -> winding(n));
         suite.scale("open mesh", sizesUpTo(51_200), Tests::open);
+        suite.extreme("a corridor that winds up and down", upAndDown(61));
+        suite.extreme("a way of almost 80,000 hops", winding(399 * 399));
     }
 
     private static void mesh(Suite suite, String reason, String... rows) {
@@ -145,6 +152,39 @@ public final class Tests implements TestSuite {
         for (int row = 0; row < side; row++) {
             mesh[row] = mesh[row].substring(0, side - 1) + ".";
         }
+        return input((Object) mesh);
+    }
+
+    /// Rooms in every other row and column, joined by a tree of doors and a few more.
+    private static Input maze(Rand r, int rows, int columns) {
+        char[][] mesh = new char[2 * rows - 1][];
+        Arrays.setAll(mesh, row -> "#".repeat(2 * columns - 1).toCharArray());
+        dig(r, mesh, 0, 0);
+        for (int i = r.between(0, 8); i > 0; i--) {
+            mesh[r.between(0, 2 * rows - 2)][r.between(0, 2 * columns - 2)] = '.';
+        }
+        return input((Object) Arrays.stream(mesh).map(String::new).toArray(String[]::new));
+    }
+
+    private static void dig(Rand r, char[][] mesh, int row, int column) {
+        mesh[row][column] = '.';
+        int[] steps = {0, 2, 0, -2, 0};
+        for (int way : r.permutation(4)) {
+            int y = row + steps[way];
+            int x = column + steps[way + 1];
+            if (y >= 0 && y < mesh.length && x >= 0 && x < mesh[0].length && mesh[y][x] == '#') {
+                mesh[(row + y) / 2][(column + x) / 2] = '.';
+                dig(r, mesh, y, x);
+            }
+        }
+    }
+
+    /// @param side one more than a multiple of 4
+    private static Input upAndDown(int side) {
+        String[] mesh = new String[side];
+        Arrays.fill(mesh, ".#.#".repeat(side / 4) + ".");
+        mesh[0] = ".#..".repeat(side / 4) + ".";
+        mesh[side - 1] = "...#".repeat(side / 4) + ".";
         return input((Object) mesh);
     }
 

@@ -28,11 +28,37 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "a triangle and two arms that share a host",
                 links(7, "0-2 0-3 0-4 0-5 1-3 2-6 4-5"));
+        suite.edge(
+                "the only leaf is a poor place to start",
+                links(8, "0-1 0-2 1-2 2-3 3-4 3-7 4-5 4-6 5-6"));
+        suite.edge(
+                "the most distant hosts are poor places to start",
+                links(8, "0-1 0-2 0-4 0-6 1-3 2-5 3-7 4-5 6-7"));
+        suite.edge(
+                "going to the nearest new host fails from every start",
+                links(8, "0-1 1-4 2-5 2-7 3-4 3-5 3-6 4-5 4-7 5-7"));
+        suite.edge(
+                "two rings that share a link, and two tails",
+                links(8, "0-4 1-2 2-4 2-6 3-5 3-7 4-5 5-6 6-7"));
         suite.random("trees", 40, r -> tree(r, r.between(2, 7)));
         suite.random("trees with a few more links", 40, r -> connected(r, 7, r.between(7, 9)));
         suite.random("many links", 20, r -> connected(r, 6, r.between(8, 13)));
+        suite.random("eight hosts, few rings", 50, r -> connected(r, 8, r.between(8, 11)));
         suite.scale("two stars", sizes(), Tests::twoStars);
         suite.scale("star", sizes(), Tests::star);
+        suite.extreme(
+                "three triangles around a host, and an arm",
+                links(12, "0-1 1-2 2-3 3-1 0-4 4-5 5-6 6-4 0-7 7-8 8-9 9-7 0-10 10-11"));
+        suite.extreme(
+                "two hubs that share ten hosts",
+                links(
+                        12,
+                        "0-2 0-3 0-4 0-5 0-6 0-7 0-8 0-9 0-10 0-11"
+                                + " 1-2 1-3 1-4 1-5 1-6 1-7 1-8 1-9 1-10 1-11"));
+        for (int links = 12; links <= 16; links++) {
+            suite.extreme(
+                    "12 hosts, " + links + " links", connected(Rand.seeded(links), 12, links));
+        }
     }
 
     private static int[] sizes() {
@@ -118,6 +144,10 @@ public final class Tests implements TestSuite {
         }
         boolean[] reached = new boolean[n];
         require(reach(graph, 0, reached) == n, "every host can be reached from every other");
+    }
+
+    static void known(int[][] graph) {
+        require(graph.length <= 12, "What if there are 15 nodes?");
     }
 
     private static int reach(int[][] graph, int host, boolean[] reached) {

@@ -130,10 +130,20 @@ public final class Tests implements TestSuite {
                 rows(ints(3, 2, 1), ints(2, 1, 1), ints(1, 0, 1), ints(3, 0, 4)),
                 3,
                 0);
+        suite.edge("links with the same digits", 13, route(1, 12, 11, 2), 1, 2);
+        suite.extreme(
+                "a short route among 100,000 nodes",
+                NODES_MAX,
+                route(0, 1, 42_949, 67_297, 2, 65_541, 3, 5, 99_999),
+                0,
+                99_999);
+        suite.extreme("very many routes are equally cheap", diamonds(50));
+        suite.extreme("every direct link is dearer than the long way", shortcuts(14_000));
         suite.random("small networks", 40, r -> network(r, r.between(1, 6), 9));
         suite.random("networks with dear links", 20, r -> network(r, r.between(4, 9), COST_MAX));
         suite.random("networks with few costs", 20, r -> network(r, r.between(4, 9), 1));
         suite.random("larger networks", 15, r -> network(r, r.between(20, 40), 1_000));
+        suite.random("dear routes that cost almost the same", 30, Tests::closeCosts);
         suite.scale("long line with detours", sizesUpTo(150_000), Tests::line);
         suite.scale("busy hub", sizesUpTo(75_000), Tests::hub);
     }
@@ -178,6 +188,44 @@ public final class Tests implements TestSuite {
             edges[i] = ints(at[1], at[i - nodes + 2], r.between(COST_MAX / 2, COST_MAX));
         }
         return input(nodes, edges, at[0], at[r.between(2, nodes - 1)]);
+    }
+
+    private static int[][] route(int... nodes) {
+        int[][] edges = new int[nodes.length - 1][];
+        Arrays.setAll(edges, i -> ints(nodes[i], nodes[i + 1], COST_MAX - i));
+        return edges;
+    }
+
+    /// Two free ways lead through each diamond, and a dear link from the last one to the target.
+    private static Input diamonds(int n) {
+        int[][] edges = new int[4 * n + 1][];
+        for (int i = 0; i < 2 * n; i++) {
+            int start = i / 2 * 3;
+            edges[2 * i] = ints(start, start + 1 + i % 2, 0);
+            edges[2 * i + 1] = ints(start + 1 + i % 2, start + 3, 0);
+        }
+        edges[4 * n] = ints(3 * n, 3 * n + 1, 5);
+        return input(3 * n + 2, edges, 0, 3 * n + 1);
+    }
+
+    /// A cheap line, and a link from the source to each of its nodes, the farthest first.
+    private static Input shortcuts(int nodes) {
+        int[][] edges = new int[2 * (nodes - 1)][];
+        for (int i = 0; i < nodes - 1; i++) {
+            int v = nodes - 1 - i;
+            edges[2 * i] = ints(0, v, 2 * v);
+            edges[2 * i + 1] = ints(v - 1, v, 1);
+        }
+        return input(nodes, edges, 0, nodes - 1);
+    }
+
+    /// Layers of two nodes, each linked to both of the next layer.
+    private static Input closeCosts(Rand r) {
+        int layers = r.between(4, 9);
+        int[][] edges = new int[4 * (layers - 1)][];
+        Arrays.setAll(edges, i -> ints(i / 2, i / 4 * 2 + 2 + i % 2, COST_MAX - r.between(0, 3)));
+        r.shuffle(edges);
+        return input(2 * layers, edges, 0, 2 * layers - 1);
     }
 
     static void valid(int nodes, int[][] edges, int source, int target) {

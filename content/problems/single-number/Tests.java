@@ -6,6 +6,7 @@ import onsite.tests.*;
 public final class Tests implements TestSuite {
     private static final int LEAST = Integer.MIN_VALUE;
     private static final int GREATEST = Integer.MAX_VALUE;
+    private static final int KNOWN_MAX = 30_000;
 
     @Override
     public void define(Suite suite) {
@@ -28,10 +29,17 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "sums do not fit into 32 bits",
                 ints(GREATEST, GREATEST - 1, GREATEST - 2, GREATEST, GREATEST - 1));
+        suite.edge("the single id is -30,000", ints(KNOWN_MAX, -KNOWN_MAX, KNOWN_MAX));
+        suite.edge("the single id is 30,000", ints(-KNOWN_MAX, KNOWN_MAX, -KNOWN_MAX));
+        suite.edge("ids that are 32,768 apart", ints(-30_000, 2_768, -30_000, -2_768, -2_768));
+        suite.edge(
+                "an id and its negative at the bounds",
+                ints(KNOWN_MAX, 0, -KNOWN_MAX, 0, KNOWN_MAX));
         suite.random("small ids", 25, r -> log(r, r.between(0, 6), 10));
         suite.random("more ids", 15, r -> log(r, r.between(10, 30), 1_000));
         suite.random("large ids", 10, r -> log(r, r.between(1, 20), GREATEST));
-        suite.scale("log", sizesUpTo(200_000), (r, n) -> longLog(r, n));
+        suite.random("consecutive ids", 30, Tests::consecutive);
+        suite.scale("log", sizesUpTo(120_000), (r, n) -> longLog(r, n));
     }
 
     private static Input log(Rand r, int pairs, int bound) {
@@ -44,7 +52,7 @@ public final class Tests implements TestSuite {
     /// way in the middle of the log; the single id comes last. One entry less than n, for an odd
     /// count.
     private static Input longLog(Rand r, int n) {
-        return input(pairsThenSingle(r.distinctInts(n / 2, LEAST, GREATEST)));
+        return input(pairsThenSingle(r.distinctInts(n / 2, -KNOWN_MAX, KNOWN_MAX)));
     }
 
     /// All ids but the last, then the same again, then the last.
@@ -54,6 +62,16 @@ public final class Tests implements TestSuite {
         System.arraycopy(ids, 0, nums, pairs, pairs);
         nums[2 * pairs] = ids[pairs];
         return nums;
+    }
+
+    private static Input consecutive(Rand r) {
+        int pairs = r.between(8, 30);
+        int low = r.pick(-KNOWN_MAX, -pairs / 2, 1, KNOWN_MAX - pairs);
+        int[] ids = r.distinctInts(pairs + 1, low, low + pairs);
+        r.shuffle(ids);
+        int[] nums = pairsThenSingle(ids);
+        r.shuffle(nums);
+        return input(nums);
     }
 
     static void valid(int[] nums) {
@@ -72,5 +90,11 @@ public final class Tests implements TestSuite {
             i = next;
         }
         require(singles == 1, "exactly one number appears once");
+    }
+
+    static void known(int[] nums) {
+        require(
+                Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX),
+                "What if the values can be any 32-bit integer?");
     }
 }

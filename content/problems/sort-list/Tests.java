@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import onsite.tests.*;
 
@@ -7,6 +8,7 @@ public final class Tests implements TestSuite {
     private static final int NODES_MAX = 200_000;
     private static final int LEAST = Integer.MIN_VALUE;
     private static final int GREATEST = Integer.MAX_VALUE;
+    private static final int KNOWN_MAX = 100_000;
 
     @Override
     public void define(Suite suite) {
@@ -29,11 +31,17 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "the largest and the smallest value repeat",
                 list(GREATEST, GREATEST, LEAST, GREATEST, LEAST));
+        suite.edge("100,000 and -100,000", list(KNOWN_MAX, -KNOWN_MAX, KNOWN_MAX, -KNOWN_MAX));
         suite.random("short lists", 40, r -> nodes(r, r.between(0, 8), -3, 3));
         suite.random("longer lists", 20, r -> nodes(r, r.between(15, 60), -100, 100));
         suite.random("any values", 15, r -> nodes(r, r.between(5, 40), LEAST, GREATEST));
-        suite.scale("random order", sizesUpTo(NODES_MAX), (r, n) -> nodes(r, n, LEAST, GREATEST));
+        suite.random("sorted but for one node", 30, Tests::nearlySorted);
+        suite.scale(
+                "random order", sizesUpTo(NODES_MAX), (r, n) -> nodes(r, n, -KNOWN_MAX, KNOWN_MAX));
         suite.scale("descending order", sizesUpTo(NODES_MAX), (r, n) -> input(list(falling(n))));
+        suite.extreme(
+                "70,000 equal values, then a smaller one",
+                list(IntStream.rangeClosed(0, 70_000).map(i -> i < 70_000 ? 1 : 0).toArray()));
     }
 
     private static Input nodes(Rand r, int n, int low, int high) {
@@ -41,11 +49,23 @@ public final class Tests implements TestSuite {
     }
 
     private static int[] falling(int n) {
-        return IntStream.range(0, n).map(i -> n - i).toArray();
+        return IntStream.range(0, n).map(i -> n / 2 - i).toArray();
+    }
+
+    private static Input nearlySorted(Rand r) {
+        int[] values = r.sortedInts(r.between(10, 130), -KNOWN_MAX, KNOWN_MAX);
+        values[r.between(0, values.length - 1)] = r.pick(-KNOWN_MAX, 0, KNOWN_MAX);
+        return input(list(values));
     }
 
     static void valid(ListValue head) {
         require(head.values().length <= NODES_MAX, "the list has 0 to 200,000 nodes");
         require(head.cycle() < 0, "the list has no cycle");
+    }
+
+    static void known(ListValue head) {
+        require(
+                Arrays.stream(head.values()).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX),
+                "What if the values can be any 32-bit integer?");
     }
 }

@@ -6,4 +6,4 @@ aliases: [LeetCode 148, merge sort, sort linked list]
 signature: "sortList(head: ListNode) -> ListNode"
 checker: exact
 complexity: {time: n log n, space: log n, n: nodes}
-limits: {without: [library-sort]}
+limits: {followUpWithout: [library-sort]}

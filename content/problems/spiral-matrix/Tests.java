@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -23,9 +24,18 @@ public final class Tests implements TestSuite {
         suite.edge("five rows and five columns", numbered(5, 5));
         suite.edge("all elements are equal", given(ints(4, 4, 4), ints(4, 4, 4)));
         suite.edge("elements repeat", given(ints(1, 2, 1), ints(2, 1, 2), ints(1, 2, 1)));
-        suite.edge("negative numbers", given(ints(-1, 0, -2), ints(-VALUE_MAX, 3, VALUE_MAX)));
+        suite.edge("negative numbers", given(ints(-1, 0, -2), ints(-100, 3, 100)));
+        suite.edge("large numbers", given(ints(300, 101, -101), ints(-VALUE_MAX, 200, VALUE_MAX)));
+        suite.edge("only zeros, in several rings", given(new int[7][6]));
         suite.random("small matrices", 40, r -> matrix(r, r.between(1, 6), r.between(1, 6)));
         suite.random("larger matrices", 10, r -> matrix(r, r.between(5, 15), r.between(5, 15)));
+        suite.random(
+                "long and narrow",
+                20,
+                r ->
+                        r.chance(0.5)
+                                ? matrix(r, 40, r.between(1, 7))
+                                : matrix(r, r.between(1, 7), 40));
         suite.scale(
                 "as many rows as columns",
                 ints(40 * 40, 56 * 56, 79 * 79, 112 * 112, 158 * 158, 316 * 316),
@@ -34,6 +44,8 @@ public final class Tests implements TestSuite {
                     return matrix(r, side, side);
                 });
         suite.scale("two long rows", sizesUpTo(COUNT_MAX), (r, n) -> matrix(r, 2, n / 2));
+        suite.extreme("one very long column", digits(70_000, 1));
+        suite.extreme("one very long row", digits(1, COUNT_MAX));
     }
 
     /// The whole input is one argument.
@@ -53,8 +65,15 @@ public final class Tests implements TestSuite {
     private static Input matrix(Rand r, int rows, int columns) {
         int[][] matrix = new int[rows][];
         for (int row = 0; row < rows; row++) {
-            matrix[row] = r.ints(columns, -VALUE_MAX, VALUE_MAX);
+            matrix[row] = r.ints(columns, -100, 100);
         }
+        return given(matrix);
+    }
+
+    private static Input digits(int rows, int columns) {
+        Rand r = Rand.seeded(1);
+        int[][] matrix = new int[rows][];
+        Arrays.setAll(matrix, row -> r.ints(columns, 0, 9));
         return given(matrix);
     }
 
@@ -68,6 +87,14 @@ public final class Tests implements TestSuite {
                     row.length == columns,
                     "all rows have the same length, not " + columns + " and " + row.length);
             requireAll(row, -VALUE_MAX, VALUE_MAX, "matrix");
+        }
+    }
+
+    static void known(int[][] matrix) {
+        for (int[] row : matrix) {
+            require(
+                    Arrays.stream(row).allMatch(value -> Math.abs(value) <= 100),
+                    "What if you don't know the range of the values?");
         }
     }
 }

@@ -44,13 +44,17 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "no wraparound from one row to the next",
                 grid(".".repeat(SIDE_MAX - 1) + "X", "H" + ".".repeat(SIDE_MAX - 1)));
+        suite.edge("three rows of 1,000 hosts", fromTheLast(3, SIDE_MAX));
+        suite.edge("three columns of 1,000 hosts", fromTheLast(SIDE_MAX, 3));
         suite.random("small halls", 60, r -> any(r, r.between(1, 5), 0.15, 0.2));
         suite.random("halls with few gaps", 30, r -> any(r, r.between(4, 9), 0.05, 0.08));
         suite.random("halls without gaps", 15, r -> any(r, r.between(2, 8), 0.1, 0));
         suite.random("larger halls", 15, r -> any(r, r.between(8, 15), 0.01, 0.25));
+        suite.random("diagonal corridors", 10, r -> stairs(r.between(5, 16)));
         suite.scale("a winding row", squares(), (r, n) -> input((Object) corridor(n)));
         suite.scale("a full hall", squares(), Tests::full);
         suite.scale("hosts down all over the hall", squares(), Tests::scattered);
+        suite.extreme("a diagonal corridor of more than 131,072 hosts", stairs(450));
     }
 
     private static String[] grid(String... rows) {
@@ -114,6 +118,30 @@ public final class Tests implements TestSuite {
         }
         grid[side - 1] = "H".repeat(side - 1) + "X";
         return grid;
+    }
+
+    private static Input fromTheLast(int rows, int columns) {
+        String[] grid = new String[rows];
+        Arrays.fill(grid, "H".repeat(columns));
+        grid[rows - 1] = "H".repeat(columns - 1) + "X";
+        return input((Object) grid);
+    }
+
+    /// Every third diagonal is empty, except for its upper and its lower end in turn. The corridor
+    /// in between covers two thirds of the grid.
+    private static Input stairs(int side) {
+        String[] grid = new String[side];
+        for (int row = 0; row < side; row++) {
+            var line = new StringBuilder();
+            for (int column = 0; column < side; column++) {
+                int diagonal = row + column;
+                int end = Math.max(0, diagonal - side + 1);
+                boolean door = (diagonal % 2 == 0 ? row : column) == end;
+                line.append(diagonal == 0 ? 'X' : diagonal % 3 != 2 || door ? 'H' : '.');
+            }
+            grid[row] = line.toString();
+        }
+        return input((Object) grid);
     }
 
     static void valid(String[] grid) {

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -29,6 +30,10 @@ public final class Tests implements TestSuite {
         suite.edge("the positive side first, then the other", ints(-3, -2, -1, 7, 8, 9));
         suite.edge("the smallest square comes from the negative side", ints(-7, -1, 3, 4));
         suite.edge("the largest and smallest numbers", ints(-BOUND, -BOUND + 1, BOUND - 1, BOUND));
+        suite.extreme(
+                "66,000 times -1 and as often 1",
+                IntStream.range(0, 132_000).map(i -> i < 66_000 ? -1 : 1).toArray());
+        suite.extreme("every number once", IntStream.rangeClosed(-BOUND, BOUND).toArray());
         suite.random("small", 60, r -> input(r.sortedInts(r.between(0, 12), -5, 5)));
         suite.random("larger", 20, r -> input(r.sortedInts(r.between(10, 50), -200, 200)));
         suite.random("mostly negative", 10, r -> input(r.sortedInts(r.between(3, 20), -50, 5)));
@@ -45,5 +50,9 @@ public final class Tests implements TestSuite {
                     nums[i - 1] <= nums[i],
                     "nums is in ascending order, but " + nums[i] + " follows " + nums[i - 1]);
         }
+    }
+
+    static void known(int[] nums) {
+        require(nums.length > 0, "What if the array is empty?");
     }
 }

@@ -28,6 +28,15 @@ public final class Tests implements TestSuite {
         suite.edge("wraps around to 1 in 32 bits", "4294967297");
         suite.edge("wraps around to 1 in 64 bits", "18446744073709551617");
         suite.edge("the longest number", "-" + "9".repeat(199));
+        suite.edge("a lowercase exponent", "1e3");
+        suite.edge("a hexadecimal number", "0x1A");
+        suite.edge("a word for a number", "-Infinity");
+        suite.edge("just above the 64-bit limit", "9223372036854775808");
+        suite.edge("wraps around to -1 in 64 bits", "-18446744073709551617");
+        suite.edge("a power of ten that wraps around to 0", "1" + "0".repeat(64));
+        suite.edge(
+                "a number at the end of 200 characters",
+                " ".repeat(60) + "-" + "0".repeat(137) + "42");
         suite.random("any characters", 40, r -> input(r.word(r.between(1, 6), " +-.a0129")));
         suite.random(
                 "numbers with noise",
@@ -38,10 +47,18 @@ public final class Tests implements TestSuite {
                                         + r.pick("", "+", "-")
                                         + r.word(r.between(1, 12), "0123456789")
                                         + r.word(r.between(0, 3), " -.x5")));
+        suite.random("near the limits, with zeros and noise", 60, Tests::nearLimit);
         suite.scale(
                 "spaces without a number",
                 doubling(12, 5),
                 (r, n) -> input(" ".repeat(n - 1) + "x"));
+        suite.edge("wraps around in 32 bits, and still grows", "4772185890");
+    }
+
+    private static Input nearLimit(Rand r) {
+        long number = r.pick(1, 1, 1, 2, 3, 10) * (1L << 31) + r.between(-12, 12);
+        String start = r.pick("", " ") + r.pick("", "+", "-", "-") + "0".repeat(r.pick(0, 1, 25));
+        return input(start + number / r.pick(1, 1, 1, 10) + r.pick("", "", "0", ".9", " 1", "L"));
     }
 
     static void valid(String s) {

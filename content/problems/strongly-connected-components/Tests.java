@@ -92,12 +92,18 @@ public final class Tests implements TestSuite {
                 rows(ints(0, 1), ints(2, 0), ints(0, 3), ints(3, 0), ints(1, 0)));
         suite.random("few services", 60, r -> sparse(r, r.between(1, 8)));
         suite.random("more services", 20, r -> sparse(r, r.between(15, 35)));
+        suite.random("rings that call later rings", 40, Tests::rings);
         suite.scale("a chain with short loops", sizesUpTo(50_000), Tests::loops);
         suite.scale("any calls", sizesUpTo(30_000), Tests::any);
         suite.extreme(
                 "many services and one short cycle",
                 100_001,
                 rows(ints(0, 100_000), ints(1, 0), ints(0, 1)));
+        suite.extreme(
+                "one ring of 20,000 services",
+                20_000,
+                Rand.seeded(1).renamed(ring(20_000), 20_000));
+        suite.extreme("200,000 services, few of which call each other", farApart());
     }
 
     private static Input sparse(Rand r, int services) {
@@ -151,6 +157,45 @@ public final class Tests implements TestSuite {
             calls[i] = ints(caller, callee);
         }
         return input(services, calls);
+    }
+
+    /// Every call is needed, and some look alike when both numbers are packed into one.
+    private static Input farApart() {
+        int[][] pairs = {
+            {0, 1},
+            {0, 31},
+            {1, 11},
+            {1, 65_536},
+            {0, 100_000},
+            {21_474, 167_297},
+            {21_474, 145_823},
+            {42_949, 67_297},
+            {199_998, 199_999}
+        };
+        List<int[]> calls = new ArrayList<>();
+        for (int[] pair : pairs) {
+            calls.add(pair);
+            calls.add(ints(pair[1], pair[0]));
+        }
+        return input(SERVICES_MAX, calls.toArray(int[][]::new));
+    }
+
+    /// One more call goes anywhere, and may join several rings.
+    private static Input rings(Rand r) {
+        List<int[]> calls = new ArrayList<>();
+        int services = 0;
+        for (int rings = r.between(3, 7); rings > 0; rings--) {
+            int size = r.between(1, 7);
+            for (int i = 0; i < size; i++) {
+                calls.add(ints(services + i, services + (i + 1) % size));
+                if (services > 0 && r.chance(0.4)) {
+                    calls.add(ints(r.between(0, services - 1), services + i));
+                }
+            }
+            services += size;
+        }
+        calls.add(r.ints(2, 0, services - 1));
+        return input(services, r.renamed(calls.toArray(int[][]::new), services));
     }
 
     static void valid(int services, int[][] calls) {

@@ -39,11 +39,15 @@ public final class Tests implements TestSuite {
         suite.edge("the smallest k", ints(-NUMBER_MAX, 1), -K_MAX);
         suite.random("small numbers", 60, r -> bookings(r, r.between(1, 15), 3));
         suite.random("longer lists", 20, r -> bookings(r, r.between(30, 60), 10));
+        suite.random("the largest numbers of both signs", 30, Tests::swings);
         suite.scale(
                 "large numbers",
                 sizesUpTo(100_000),
                 (r, n) -> input(r.ints(n, -NUMBER_MAX, NUMBER_MAX), r.between(0, 9)));
         suite.scale("all zeros", sizesUpTo(ZEROS_MAX), (r, n) -> input(r.ints(n, 0, 0), 0));
+        suite.extreme("only zeros before the last of 200,000 numbers", filled(COUNT_MAX, 0, 1), 1);
+        suite.extreme("every total has a partner", filled(100_000, 1, 1), 1);
+        suite.extreme("the largest k is reached", filled(100_002, NUMBER_MAX, -1), K_MAX);
     }
 
     /// k is the sum of a run, two times out of three.
@@ -59,6 +63,22 @@ public final class Tests implements TestSuite {
             }
         }
         return input(nums, k);
+    }
+
+    private static int[] filled(int n, int value, int last) {
+        int[] nums = new int[n];
+        for (int i = 0; i < n; i++) {
+            nums[i] = i < n - 1 ? value : last;
+        }
+        return nums;
+    }
+
+    private static Input swings(Rand r) {
+        int[] nums = new int[r.between(20, 80)];
+        for (int i = 0; i < nums.length; i++) {
+            nums[i] = r.pick(-NUMBER_MAX, -NUMBER_MAX, 0, NUMBER_MAX);
+        }
+        return input(nums, r.between(-8, 2) * NUMBER_MAX);
     }
 
     static void valid(int[] nums, int k) {

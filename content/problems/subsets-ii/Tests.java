@@ -28,22 +28,34 @@ public final class Tests implements TestSuite {
         suite.edge("a number and its opposite", ints(-2, 2, -2, 2));
         suite.edge("the largest and smallest numbers", ints(NUMBER_MAX, -NUMBER_MAX, NUMBER_MAX));
         suite.edge("the order by text isn't the order by value", ints(10, 9, 10, 100));
+        suite.edge("-10 and 10", ints(10, -10, 10, 9));
+        suite.edge("-1 and 0 read like -10", ints(-1, 0, -10));
+        suite.edge(
+                "eleven equal numbers and the next one", ints(1, 1, 1, 1, 1, 2, 1, 1, 1, 1, 1, 1));
+        suite.edge("equal sums and sums of squares", ints(1, 5, 6, 2, 3, 7, 7));
+        suite.edge("six pairs", ints(-10, -2, -1, 0, 1, 10, -10, -2, -1, 0, 1, 10));
         suite.random("few kinds", 40, r -> input(r.ints(r.between(1, 8), 0, 2)));
         suite.random("more kinds", 20, r -> input(r.ints(r.between(3, 9), -5, 5)));
+        suite.random("many copies of neighboring numbers", 20, Tests::neighbors);
         suite.scale(
                 "all numbers are different",
                 IntStream.rangeClosed(7, NUMBERS_MAX).toArray(),
-                (r, n) -> input(r.distinctInts(n, -99, 99)));
+                (r, n) -> input(r.distinctInts(n, -10, 10)));
         suite.scale(
                 "four kinds", IntStream.rangeClosed(7, NUMBERS_MAX).toArray(), Tests::fourKinds);
     }
 
     private static Input fourKinds(Rand r, int n) {
-        int[] kinds = r.distinctInts(4, -99, 99);
+        int[] kinds = r.distinctInts(4, -10, 10);
         int[] nums = new int[n];
         Arrays.setAll(nums, i -> kinds[i % 4]);
         r.shuffle(nums);
         return input(nums);
+    }
+
+    private static Input neighbors(Rand r) {
+        int low = r.pick(-10, -2, 0, 8);
+        return input(r.ints(r.between(9, NUMBERS_MAX), low, low + r.between(1, 2)));
     }
 
     static void valid(int[] nums) {
@@ -69,5 +81,11 @@ public final class Tests implements TestSuite {
 
     private static List<Integer> sorted(List<Integer> subset) {
         return subset.stream().sorted().toList();
+    }
+
+    static void known(int[] nums) {
+        require(
+                Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= 10),
+                "What if you don't know the range of the numbers?");
     }
 }

@@ -1,6 +1,9 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import onsite.tests.*;
 
@@ -23,6 +26,9 @@ public final class Tests implements TestSuite {
         suite.edge("six modules", ints(3, 1, 4, 5, 9, 2));
         suite.edge("seven modules", ints(7, 6, 5, 4, 3, 2, 1));
         suite.edge("one id has the digits of two others", ints(1, 2, 12));
+        suite.edge("different subsets with the same Java hash code", ints(0, 1, 31, 62));
+        suite.edge("ids that agree in their lowest bits", ints(1, 33, 65, 257, -255));
+        suite.edge("minus one and minus two", ints(-1, -2, 1, 2));
         suite.random("few modules", 40, r -> modules(r, r.between(0, 5), 9));
         suite.random("more modules", 15, r -> modules(r, r.between(6, 8), NUMBER_MAX));
         suite.scale(
@@ -41,5 +47,29 @@ public final class Tests implements TestSuite {
         require(
                 Arrays.stream(nums).distinct().count() == nums.length,
                 "the numbers of nums are all different");
+    }
+
+    static void known(int[] nums) {
+        require(nums.length > 0, "What if the array is empty?");
+    }
+
+    static void check(int[] nums, List<List<Integer>> expected, List<List<Integer>> actual) {
+        Set<List<Integer>> missing = new HashSet<>();
+        for (List<Integer> subset : expected) {
+            missing.add(sorted(subset));
+        }
+        Set<List<Integer>> seen = new HashSet<>();
+        for (List<Integer> subset : actual) {
+            List<Integer> sorted = sorted(subset);
+            require(seen.add(sorted), "the answer contains the subset " + sorted + " twice");
+            require(missing.remove(sorted), subset + " isn't a subset of nums");
+        }
+        for (List<Integer> subset : expected) {
+            require(!missing.contains(sorted(subset)), "the subset " + subset + " is missing");
+        }
+    }
+
+    private static List<Integer> sorted(List<Integer> subset) {
+        return subset.stream().sorted().toList();
     }
 }

@@ -5,7 +5,7 @@ clarifications:
       - Can the input be empty?
       - How many subsets does an empty set have?
   - question: Is the array sorted?
-    answer: It isn't necessarily sorted. Keep the given order, so don't sort it.
+    answer: It isn't necessarily sorted. You can sort it, but you don't have to.
     phrasings:
       - May I sort the numbers?
       - Does sorting change the result?

@@ -4,5 +4,5 @@ category: recursion-and-backtracking
 topics: [recursion, backtracking, bits]
 aliases: [LeetCode 78, power set, bitmask]
 signature: "subsets(nums: int[]) -> list<list<int>>"
-checker: unordered
+checker: any-valid
 complexity: {time: 2^n, space: n}

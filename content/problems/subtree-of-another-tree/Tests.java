@@ -2,7 +2,9 @@ import static onsite.tests.Shapes.*;
 import static onsite.tests.Values.*;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -50,6 +52,21 @@ public final class Tests implements TestSuite {
                 "the inner grandchildren are swapped",
                 tree(1, 2, 3, null, 4, 5),
                 tree(1, 2, 3, null, 5, 4));
+        suite.edge("the same digits, split differently", tree(0, 1, null, 23), tree(12, 3));
+        suite.edge("an extra leaf with value -1", tree(1, -1), tree(1));
+        suite.edge("extra leaves with extreme values", tree(1, -VALUE_MAX, VALUE_MAX), tree(1));
+        suite.edge(
+                "one value is 1 off and another one 31",
+                tree(0, 1, 2, 49, 51, 81, 19, 81, null, 19, null, 49, null, 51),
+                tree(50, 50));
+        suite.extreme(
+                "left chains with two values exchanged",
+                leftChain(512, depth -> thueMorse(depth, 0)),
+                leftChain(512, depth -> thueMorse(depth, 1)));
+        suite.extreme(
+                "right chains with two values exchanged",
+                rightChain(512, depth -> thueMorse(depth, 0)),
+                rightChain(512, depth -> thueMorse(depth, 1)));
         suite.random(
                 "small trees",
                 50,
@@ -62,6 +79,11 @@ public final class Tests implements TestSuite {
                 "a subtree with one change",
                 30,
                 r -> part(r, r.binaryTree(r.between(5, 30), 1, 3), 1));
+        suite.random(
+                "equal values in different shapes",
+                40,
+                r -> input(r.binaryTree(40, 0, 0), r.binaryTree(r.between(4, 7), 0, 0)));
+        suite.random("two values are swapped", 40, Tests::swapped);
         suite.scale(
                 "equal values in a chain to the left",
                 sizesUpTo(NODES_MAX + SUB_NODES_MAX),
@@ -122,6 +144,21 @@ public final class Tests implements TestSuite {
             part.set(last, part.get(last) % 3 + 1);
         }
         return input(tree, new TreeValue(part));
+    }
+
+    /// The Thue–Morse sequence or its complement, which polynomial hashes modulo 2^64 confuse.
+    private static int thueMorse(int i, int flip) {
+        return (Integer.bitCount(i) + flip) % 2 * 8_192;
+    }
+
+    private static Input swapped(Rand r) {
+        TreeValue tree = r.binaryTree(r.between(8, 30), -9, 9);
+        List<Integer> levels = new ArrayList<>(tree.levels());
+        int[] nodes =
+                IntStream.range(1, levels.size()).filter(i -> levels.get(i) != null).toArray();
+        r.shuffle(nodes);
+        Collections.swap(levels, nodes[0], nodes[1]);
+        return input(tree, new TreeValue(levels));
     }
 
     static void valid(TreeValue root, TreeValue subRoot) {

@@ -1,5 +1,7 @@
 import static onsite.tests.Values.*;
 
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -36,12 +38,19 @@ public final class Tests implements TestSuite {
         suite.edge("quotes and backslashes", "\"\\\"\\\\\"");
         suite.edge("the end sorts before a space", "a a");
         suite.edge("a text that has all rotations in order but not its suffixes", "abaab");
+        suite.edge("every character twice", text(190, i -> ' ' + i * 7 % 95));
         suite.random("two letters", 60, r -> input(r.word(r.between(1, 20), "ab")));
         suite.random("many letters", 20, r -> input(r.word(r.between(10, 60), "abcdeXYZ ~")));
         suite.random("repeated words", 30, Tests::repeatedWord);
         suite.scale("a short word repeated", sizesUpTo(20_000), Tests::repeated);
         suite.scale("one letter repeated", sizesUpTo(20_000), (r, n) -> input("m".repeat(n)));
         suite.scale("random", sizesUpTo(50_000), (r, n) -> input(r.word(n, "abcdefgh ")));
+        suite.extreme(
+                "different parts with the same polynomial hash",
+                text(4_096, i -> 'a' + Integer.bitCount(i) % 2));
+        suite.extreme("a long text twice", Rand.seeded(1).word(1_500, "ab").repeat(2));
+        suite.extreme("more than 65,536 characters", Rand.seeded(2).word(66_000, "abcdefgh ~"));
+        suite.extreme("a common prefix of more than 32,767 characters", "m".repeat(33_000));
     }
 
     /// A short word repeated, with a few letters changed.
@@ -55,6 +64,10 @@ public final class Tests implements TestSuite {
 
     private static Input repeated(Rand r, int n) {
         return input(r.pick("ab", "ba").repeat(n / 2));
+    }
+
+    private static String text(int n, IntUnaryOperator character) {
+        return new String(IntStream.range(0, n).map(character).toArray(), 0, n);
     }
 
     static void valid(String text) {

@@ -30,10 +30,15 @@ public final class Tests implements TestSuite {
                 "any numbers",
                 40,
                 r -> input(r.between(-NUMBER_MAX, NUMBER_MAX), r.between(-NUMBER_MAX, NUMBER_MAX)));
+        suite.random("numbers next to powers of two", 40, r -> input(nearPower(r), nearPower(r)));
         suite.scale(
                 "a carry through more and more bits",
                 doubling(1, 5),
                 (r, n) -> input((1 << n) - 1, 1));
+    }
+
+    private static int nearPower(Rand r) {
+        return r.pick(-1, 1) * (1 << r.pick(7, 8, 15, 16, 24, 28, 29)) + r.between(-1, 1);
     }
 
     static void valid(int a, int b) {

@@ -16,9 +16,15 @@ public final class Tests implements TestSuite {
         suite.edge("a way out at the bottom", strings("XXX", "XOX", "XOX", "XOX"));
         suite.edge("a winding way out", strings("XXXXX", "XOOOX", "XOXOX", "XXXOX"));
         suite.random("small boards", 70, r -> board(r, r.between(3, 8), r.between(3, 8), "XO"));
+        suite.random("larger boards with a single way out", 40, Tests::oneDoor);
         suite.scale("one huge surrounded region", sizesUpTo(90_000), (r, n) -> walled(side(n)));
         suite.scale(
                 "many regions", sizesUpTo(90_000), (r, n) -> board(r, side(n), side(n), "XXOOO"));
+        suite.extreme("a long winding corridor, open at the top", corridor(61, 0));
+        suite.extreme("a long winding corridor, open at the bottom", corridor(61, 60));
+        suite.extreme("a very wide board", board(Rand.seeded(1), 5, 300, "XO"));
+        suite.extreme("a very tall board", board(Rand.seeded(2), 300, 5, "XO"));
+        suite.extreme("the largest chessboard", chessboard(300));
     }
 
     private static int side(int cells) {
@@ -33,6 +39,41 @@ public final class Tests implements TestSuite {
         String[] board = new String[side];
         Arrays.fill(board, "X".repeat(side));
         Arrays.fill(board, 1, side - 1, "X" + "O".repeat(side - 2) + "X");
+        return input((Object) board);
+    }
+
+    private static Input oneDoor(Rand r) {
+        int rows = r.between(7, 16);
+        int columns = r.between(7, 16);
+        String[] board = new String[rows];
+        Arrays.fill(board, "X".repeat(columns));
+        for (int row = 1; row < rows - 1; row++) {
+            board[row] = "X" + r.word(columns - 2, "XOO") + "X";
+        }
+        int row = r.chance(0.5) ? r.pick(0, rows - 1) : r.between(1, rows - 2);
+        int column = row % (rows - 1) == 0 ? r.between(1, columns - 2) : r.pick(0, columns - 1);
+        board[row] = board[row].substring(0, column) + "O" + board[row].substring(column + 1);
+        return input((Object) board);
+    }
+
+    private static Input corridor(int side, int openRow) {
+        String[] board = new String[side];
+        for (int row = 0; row < side; row++) {
+            if (row % 2 == 1) {
+                board[row] = "X" + "O".repeat(side - 2) + "X";
+            } else if (row % (side - 1) == 0 && row != openRow) {
+                board[row] = "X".repeat(side);
+            } else {
+                int door = row % 4 == 0 ? 1 : side - 2;
+                board[row] = "X".repeat(door) + "O" + "X".repeat(side - 1 - door);
+            }
+        }
+        return input((Object) board);
+    }
+
+    private static Input chessboard(int side) {
+        String[] board = new String[side];
+        Arrays.setAll(board, row -> (row % 2 == 0 ? "XO" : "OX").repeat(side / 2));
         return input((Object) board);
     }
 

@@ -15,10 +15,12 @@ public final class Tests implements TestSuite {
         suite.edge("the route turns up", winding(Rand.seeded(2), 5, true));
         suite.random("any heights", 60, r -> shuffled(r, r.between(2, 7)));
         suite.random("winding routes", 10, r -> winding(r, r.between(5, 9), r.chance(0.5)));
+        suite.random("mazes", 30, r -> maze(r, 2 * r.between(3, 8) + 1));
         suite.scale(
                 "a high wall around the target", sizesUpTo(40_000), (r, n) -> walled(r, side(n)));
         suite.scale("a winding valley", sizesUpTo(40_000), (r, n) -> winding(r, side(n), false));
         suite.scale("longer routes are lower", sizesUpTo(40_000), (r, n) -> detours(r, side(n)));
+        suite.extreme("a large valley that winds up and down", winding(Rand.seeded(3), 200, true));
     }
 
     private static int side(int cells) {
@@ -75,6 +77,31 @@ public final class Tests implements TestSuite {
             grid[cells.get(height) / k][cells.get(height) % k] = height;
         }
         return input((Object) grid);
+    }
+
+    /// One low route, which turns in all directions and has dead ends.
+    private static Input maze(Rand r, int k) {
+        int[][] rank = new int[k][k];
+        for (int[] row : rank) {
+            Arrays.fill(row, 1);
+        }
+        dig(r, rank, k / 4 * 2, k / 4 * 2);
+        return ranked(r, rank);
+    }
+
+    private static void dig(Rand r, int[][] rank, int row, int column) {
+        int k = rank.length;
+        rank[row][column] = 0;
+        int[][] steps = {ints(0, 1), ints(1, 0), ints(0, -1), ints(-1, 0)};
+        r.shuffle(steps);
+        for (int[] step : steps) {
+            int y = row + 2 * step[0];
+            int x = column + 2 * step[1];
+            if (y >= 0 && y < k && x >= 0 && x < k && rank[y][x] == 1) {
+                rank[row + step[0]][column + step[1]] = 0;
+                dig(r, rank, y, x);
+            }
+        }
     }
 
     static void valid(int[][] grid) {

@@ -32,8 +32,15 @@ public final class Tests implements TestSuite {
         suite.random("small numbers", 60, r -> signed(r, r.ints(r.between(1, 10), 0, 4)));
         suite.random("larger numbers", 30, r -> signed(r, r.ints(r.between(3, 12), 0, 20)));
         suite.random("any target", 20, Tests::anyTarget);
+        suite.random("large numbers", 30, r -> signed(r, r.ints(r.between(4, 8), 100, 125)));
         suite.scale("thirty numbers", doubling(NUMBERS_MAX * 60, 5), Tests::thirty);
         suite.extreme("the most ways", new int[NUMBERS_MAX], 0);
+        suite.extreme("thirty ones", filled(1, 1), 0);
+        suite.extreme("29 zeros and the largest number", filled(0, SUM_MAX), -SUM_MAX);
+        suite.extreme("thirty numbers with the largest sum, all plus", filled(33, 43), SUM_MAX);
+        suite.extreme("thirty numbers with the largest sum, all minus", filled(33, 43), -SUM_MAX);
+        suite.extreme("an odd number of ways above 2^24", filled(1, 3), 2);
+        suite.edge("the smallest target, and a zero at the end", ints(SUM_MAX, 0), -SUM_MAX);
     }
 
     /// The target is the result for some signs, so there's at least one way.
@@ -56,6 +63,14 @@ public final class Tests implements TestSuite {
             nums[r.between(0, NUMBERS_MAX - 1)]++;
         }
         return signed(r, nums);
+    }
+
+    /// Thirty numbers, of which only the last can differ.
+    private static int[] filled(int value, int last) {
+        int[] nums = new int[NUMBERS_MAX];
+        Arrays.fill(nums, value);
+        nums[NUMBERS_MAX - 1] = last;
+        return nums;
     }
 
     static void valid(int[] nums, int target) {

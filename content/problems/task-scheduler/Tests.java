@@ -27,14 +27,26 @@ public final class Tests implements TestSuite {
         suite.edge("all calls are different", "ABCDEF", 4);
         suite.edge("every letter once", ALPHABET, 30);
         suite.edge("every letter twice", ALPHABET + ALPHABET, 26);
+        suite.edge("two calls of one API, with a cooldown of 100", "AA", 100);
+        suite.edge(
+                "every letter three times, and the gaps are filled exactly",
+                ALPHABET.repeat(3),
+                25);
+        suite.edge("every letter three times, with a cooldown of 100", ALPHABET.repeat(3), 100);
         suite.random("few calls", 60, r -> any(r, r.between(1, 9), "ABC", 4));
         suite.random("more calls", 30, r -> any(r, r.between(10, 50), "AABCDEFGHZ", 12));
+        suite.random("many APIs are almost tied", 40, Tests::almostTied);
         suite.scale("two APIs", sizesUpTo(100_000), (r, n) -> input(r.word(n, "AAAB"), n / 100));
         suite.scale("one API is called most", sizesUpTo(100_000), Tests::mostlyOne);
         suite.scale(
                 "all APIs are called equally often",
                 sizesUpTo(100_000),
                 (r, n) -> input(r.word(n, ALPHABET), n / 100));
+        suite.extreme("10,000 calls of one API", "Z".repeat(10_000), 1);
+        suite.extreme(
+                "two APIs are tied at thousands of calls",
+                "AZ".repeat(3_000) + "M".repeat(2_999),
+                3);
     }
 
     private static Input any(Rand r, int n, String letters, int cooldownMax) {
@@ -44,6 +56,13 @@ public final class Tests implements TestSuite {
     /// The cooldown grows too, so that the time to wait grows faster than the number of calls.
     private static Input mostlyOne(Rand r, int n) {
         return input(r.word(n, "A".repeat(20) + ALPHABET), n / 100);
+    }
+
+    private static Input almostTied(Rand r) {
+        int apis = r.between(6, 26);
+        String round = ALPHABET.substring(26 - apis);
+        String tasks = round.repeat(r.between(1, 3)) + r.word(r.between(0, 6), round);
+        return input(tasks, apis + r.between(-4, 2));
     }
 
     static void valid(String tasks, int cooldown) {
@@ -56,5 +75,11 @@ public final class Tests implements TestSuite {
         require(
                 cooldown >= 0 && cooldown <= COOLDOWN_MAX,
                 "cooldown is between 0 and 1,000, not " + cooldown);
+    }
+
+    static void known(String tasks, int cooldown) {
+        require(
+                tasks.length() <= 10_000 && cooldown <= 100,
+                "What if there are 100,000 calls, or the cooldown is 1,000?");
     }
 }

@@ -1,12 +1,16 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
     private static final int COUNT_MAX = 2_500;
     private static final int AMOUNT_MAX = 2_000_000_000;
+    private static final int KNOWN_MAX = 100_000;
     private static final int TRIPLES_MAX = 50_000;
 
     @Override
@@ -43,21 +47,34 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "the sum of two is above 32 bits",
                 ints(-AMOUNT_MAX, 1_500_000_000, 500_000_000, AMOUNT_MAX, 0));
+        suite.edge("100,000 and -100,000", ints(KNOWN_MAX, -KNOWN_MAX, 0, -50_000, -50_000));
+        suite.edge("one zero does not make three, among others", ints(0, 7, 8));
+        suite.edge("two zeros do not make three", ints(0, 7, 0));
+        suite.edge("triples that look alike when packed into 32 bits", lookAlikes());
         suite.random("few different numbers", 60, r -> input(r.ints(r.between(0, 10), -4, 4)));
         suite.random("more numbers", 20, r -> input(r.ints(r.between(10, 40), -30, 30)));
         suite.random("large numbers", 10, r -> input(cancelling(r, r.between(2, 10))));
-        suite.scale("any amounts", sizes(), (r, n) -> input(r.ints(n, -AMOUNT_MAX, AMOUNT_MAX)));
-        suite.scale("some triples", sizes(), (r, n) -> input(r.ints(n, -n * n / 4, n * n / 4)));
+        suite.random("large numbers close to a triple", 20, Tests::close);
+        suite.scale("no triples", sizes(), Tests::odd);
+        suite.scale("some triples", sizes(), (r, n) -> input(r.ints(n, -40 * n, 40 * n)));
         suite.extreme("lots of triples", IntStream.range(0, 800).map(i -> i % 400 - 200).toArray());
+        suite.extreme(
+                "256 copies of each of three numbers",
+                IntStream.range(0, 768).map(i -> i % 3 - 1).toArray());
     }
 
     private static int[] sizes() {
         return doubling(150, 5);
     }
 
+    /// Three odd numbers never add up to 0.
+    private static Input odd(Rand r, int n) {
+        return input(Arrays.stream(r.ints(n, -KNOWN_MAX, KNOWN_MAX - 1)).map(x -> x | 1).toArray());
+    }
+
     /// Some triples that cancel each other out, and as many numbers besides.
     private static int[] cancelling(Rand r, int triples) {
-        int[] nums = r.ints(4 * triples, -AMOUNT_MAX, AMOUNT_MAX);
+        int[] nums = r.ints(4 * triples, -KNOWN_MAX, KNOWN_MAX);
         for (int i = 0; i < triples; i++) {
             nums[4 * i] /= 2;
             nums[4 * i + 1] /= 2;
@@ -65,6 +82,19 @@ public final class Tests implements TestSuite {
         }
         r.shuffle(nums);
         return nums;
+    }
+
+    /// For usual factors m, a · m + b overflows to the same number for two triples a ≤ b ≤ c.
+    private static int[] lookAlikes() {
+        return ints(
+                -90_000, 30_000, 60_000, -68_525, -24_179, 92_704, -47_050, -2_704, 49_754, 71_229,
+                -85_705, 88_409, -45_654);
+    }
+
+    private static Input close(Rand r) {
+        int[] nums = new int[r.between(8, 30)];
+        Arrays.setAll(nums, i -> r.pick(-99_994, -49_997, 0, 49_997, 99_994) + r.between(-6, 6));
+        return input(nums);
     }
 
     static void valid(int[] nums) {
@@ -106,5 +136,32 @@ public final class Tests implements TestSuite {
             }
         }
         return doubled;
+    }
+
+    static void known(int[] nums) {
+        require(nums.length >= 3, "What if there are fewer than three numbers?");
+        require(
+                Arrays.stream(nums).allMatch(value -> Math.abs((long) value) <= KNOWN_MAX),
+                "What if the sum of three numbers can overflow 32 bits?");
+    }
+
+    static void check(int[] nums, List<List<Integer>> expected, List<List<Integer>> actual) {
+        Set<List<Integer>> missing = new HashSet<>();
+        for (List<Integer> triple : expected) {
+            missing.add(sorted(triple));
+        }
+        Set<List<Integer>> seen = new HashSet<>();
+        for (List<Integer> triple : actual) {
+            List<Integer> sorted = sorted(triple);
+            require(seen.add(sorted), "the answer contains the triple " + sorted + " twice");
+            require(missing.remove(sorted), triple + " isn't a triple of nums that adds up to 0");
+        }
+        for (List<Integer> triple : expected) {
+            require(!missing.contains(sorted(triple)), "the triple " + triple + " is missing");
+        }
+    }
+
+    private static List<Integer> sorted(List<Integer> triple) {
+        return triple.stream().sorted().toList();
     }
 }

@@ -5,12 +5,12 @@ clarifications:
       - Do you want the positions?
       - Does the result contain values or indices?
   - question: Can the sum overflow a 32-bit integer?
-    answer: Two amounts of 2,000,000,000 already add up to more than that, so use 64 bits for the sum.
+    answer: The amounts are between -100,000 and 100,000, so every sum fits into 32 bits.
     phrasings:
       - Do I need a long?
       - How large can the values get?
   - question: What should I return if there's no such triple?
-    answer: Return an empty list. That includes arrays with fewer than three elements.
+    answer: Return an empty list.
     phrasings:
       - Can the result be empty?
       - Are there always at least three elements?

@@ -4,5 +4,5 @@ category: arrays-and-strings
 topics: [arrays, two-pointers, sorting]
 aliases: [3Sum, LeetCode 15, triplets, zero sum]
 signature: "threeSum(nums: int[]) -> list<list<int>>"
-checker: unordered
+checker: any-valid
 complexity: {time: n^2, space: n}

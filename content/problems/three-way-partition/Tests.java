@@ -48,8 +48,11 @@ public final class Tests implements TestSuite {
         suite.random("few different keys", 60, r -> keys(r, r.between(0, 12), 2));
         suite.random("many different keys", 20, r -> keys(r, r.between(10, 60), 30));
         suite.random("large keys", 10, r -> keys(r, r.between(2, 30), GREATEST));
+        suite.random("in order but for one key", 30, Tests::nearlyDone);
         suite.scale("random", sizesUpTo(200_000), (r, n) -> input(r.ints(n, 0, 98), 49));
         suite.scale("the larger ones first", sizesUpTo(200_000), Tests::falling);
+        suite.extreme(
+                "very many keys equal the pivot, then as many are smaller", twoBlocks(5, 4), 5);
     }
 
     private static Input keys(Rand r, int n, int bound) {
@@ -64,6 +67,18 @@ public final class Tests implements TestSuite {
             nums[i] = 98 - nums[i];
         }
         return input(nums, 49);
+    }
+
+    private static Input nearlyDone(Rand r) {
+        int[] nums = r.sortedInts(r.between(10, 80), -2, 2);
+        nums[r.between(0, nums.length - 1)] = r.between(-2, 2);
+        return input(nums, 0);
+    }
+
+    private static int[] twoBlocks(int first, int second) {
+        int[] nums = new int[140_000];
+        Arrays.setAll(nums, i -> i < nums.length / 2 ? first : second);
+        return nums;
     }
 
     static void valid(int[] nums, int pivot) {

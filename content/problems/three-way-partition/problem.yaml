@@ -2,7 +2,9 @@ name: Three-Way Partition
 difficulty: medium
 category: sorting-and-searching
 topics: [arrays, two-pointers, quickselect]
-aliases: [Sort Colors, LeetCode 75, LeetCode 2161, dutch national flag, dnf, quicksort partition]
+aliases: [dutch national flag, dnf, quicksort partition]
+similarTo: [LeetCode 2161]
+followUpTo: sort-colors
 signature: "partition(nums: int[], pivot: int) -> void"
 answer: nums
 checker: any-valid

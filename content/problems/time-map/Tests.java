@@ -111,11 +111,17 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "the last value in alphabetical order",
                 calls("set a " + "z".repeat(LENGTH_MAX) + " 5", "get a 5"));
+        suite.edge(
+                "keys that are the same number",
+                calls("set 1 0 1", "set 01 00 2", "get 1 2", "get 01 2", "get 001 2"));
         suite.random("one key", 30, r -> mixed(r, r.between(5, 25), 1, 12));
         suite.random("three keys", 30, r -> mixed(r, r.between(10, 40), 3, 15));
         suite.random("longer histories", 20, r -> mixed(r, r.between(80, 150), 2, 120));
+        suite.random("long keys that differ in one place", 20, Tests::similarKeys);
+        suite.random("late times with uneven gaps", 30, Tests::unevenGaps);
         suite.scale("one key, early times", sizesUpTo(100_000), (r, n) -> history(r, n, true));
         suite.scale("some keys, any time", sizesUpTo(100_000), (r, n) -> history(r, n, false));
+        suite.extreme("a question after every new value", inTurn(15_000));
     }
 
     /// Calls written `set key value 5` and `get key 5`.
@@ -139,7 +145,7 @@ public final class Tests implements TestSuite {
             int key = r.between(0, keys - 1);
             String name = "k" + key;
             if (r.chance(0.5)) {
-                now[key] = Math.max(1, Math.min(timeMax, now[key] + r.between(0, 3)));
+                now[key] += r.between(1, 3);
                 map.call("set", name, r.word(2, "xyz"), now[key]);
             } else {
                 map.call("get", name, r.between(1, timeMax));
@@ -153,15 +159,50 @@ public final class Tests implements TestSuite {
         int keys = early ? 1 : 4;
         var map = constructed();
         for (int i = 1; i <= n / 2; i++) {
-            // With one key, almost half of the values are set at the last of the early times.
-            int time = early && i < n / 25 * 6 ? Math.min(10 * i, n / 10) : 10 * i;
-            map.call("set", "k" + r.between(1, keys), r.word(1, LETTERS), time);
+            map.call("set", "k" + r.between(1, keys), r.word(1, LETTERS), 10 * i);
         }
         for (int i = n / 2; i < n; i++) {
             int time = early && i % 2 == 0 ? n / 10 : r.between(1, early ? n / 10 : 5 * n);
             map.call("get", "k" + r.between(1, keys), time);
         }
         return input(map.build());
+    }
+
+    private static Input similarKeys(Rand r) {
+        String[] keys = new String[12];
+        var map = constructed();
+        for (int i = 0; i < keys.length; i++) {
+            var key = new StringBuilder("a".repeat(LENGTH_MAX));
+            key.setCharAt(r.pick(0, 9, LENGTH_MAX - 1), r.word(1, "abz09").charAt(0));
+            keys[i] = key.toString();
+            map.call("set", keys[i], r.word(LENGTH_MAX, "az09"), i + 1);
+        }
+        for (String key : keys) {
+            map.call("get", key, r.between(6, 13));
+        }
+        return input(map.build());
+    }
+
+    private static Input unevenGaps(Rand r) {
+        int[] times = new int[r.between(10, 40)];
+        int time = r.pick(1, 1 << 24, TIME_MAX - 41_000_000);
+        var map = constructed();
+        for (int i = 0; i < times.length; i++) {
+            time += r.pick(1, 1, 2, 70_000, 1_000_000);
+            times[i] = time;
+            map.call("set", "a", "v" + i, time);
+            map.call("get", "a", times[r.between(0, i)] + r.between(-1, 1));
+        }
+        return input(map.build());
+    }
+
+    private static Calls inTurn(int n) {
+        Rand r = Rand.seeded(1);
+        var map = constructed();
+        for (int time = 1; time <= n; time++) {
+            map.call("set", "a", r.word(1, LETTERS), time).call("get", "a", r.between(1, time));
+        }
+        return map.build();
     }
 
     static void valid(Calls map) {
@@ -189,6 +230,18 @@ public final class Tests implements TestSuite {
                                 + " after "
                                 + last.get(key));
                 last.put(key, timestamp);
+            }
+        }
+    }
+
+    static void known(Calls map) {
+        Map<String, Integer> last = new HashMap<>();
+        for (Calls.Call call : map.calls()) {
+            if (call.method().equals("set")) {
+                Integer before = last.put(call.stringAt(0), call.intAt(2));
+                require(
+                        before == null || before < call.intAt(2),
+                        "What if a key is set twice with the same timestamp?");
             }
         }
     }

@@ -28,25 +28,59 @@ public final class Tests implements TestSuite {
         suite.edge("zero and negative values", ints(0, -5, -5, 0, -5, 1), 2);
         suite.edge("a value and its negative", ints(6, -6, -6), 1);
         suite.edge("the largest and the smallest value", ints(VALUE_MAX, -VALUE_MAX, VALUE_MAX), 1);
+        suite.edge("the bounds of the constraints", ints(10_000, -10_000, -10_000), 1);
+        suite.edge("counts around 128 and 256", repeated(127, 257, 255, 128, 256), 2);
         suite.random("few values", 50, r -> any(r, r.between(1, 15), 3));
         suite.random("more values", 25, r -> any(r, r.between(20, 60), 10));
-        suite.scale("most values are distinct", sizesUpTo(100_000), (r, n) -> large(r, n, 10));
+        suite.random("ties", 10, r -> input(ints(1, 2, 3, r.between(1, 9)), r.between(1, 3)));
+        suite.random("counts that differ by one", 30, Tests::close);
+        suite.scale("many different values", sizesUpTo(100_000), (r, n) -> large(r, n, 10));
         suite.scale("k is large", sizesUpTo(100_000), (r, n) -> large(r, n, n / 2));
+        suite.extreme("counts above 32,767 and 65,535", repeated(1_000, 66_000, 33_000), 2);
+        suite.extreme("a count of 50,000 beats 49,999", repeated(1, 50_000, 49_999), 1);
     }
 
     private static Input any(Rand r, int n, int highest) {
         int[] nums = r.ints(n, -highest, highest);
-        return input(nums, r.between(1, (int) Arrays.stream(nums).distinct().count()));
+        return input(nums, untied(nums, r.between(1, counts(nums).size())));
     }
 
-    /// Almost half of the elements repeat an earlier one, often the first. The others are new.
+    /// Almost half of the elements repeat an earlier one, often the first. The others are random.
     private static Input large(Rand r, int n, int k) {
-        int[] nums = r.ints(n, -VALUE_MAX, VALUE_MAX);
+        int[] nums = r.ints(n, -10_000, 10_000);
         for (int i = 100; i < n; i++) {
             if (r.chance(0.45)) {
                 nums[i] = nums[r.chance(0.1) ? 0 : r.between(0, i - 1)];
             }
         }
+        return input(nums, untied(nums, Math.min(k, counts(nums).size() / 2)));
+    }
+
+    /// The smallest number from k on for which there's no tie for the last place.
+    private static int untied(int[] nums, int k) {
+        int[] counts = counts(nums).values().stream().mapToInt(count -> -count).sorted().toArray();
+        while (k < counts.length && counts[k - 1] == counts[k]) {
+            k++;
+        }
+        return k;
+    }
+
+    /// The value i, `counts[i]` times.
+    private static int[] repeated(int... counts) {
+        int[] nums = new int[Arrays.stream(counts).sum()];
+        for (int value = 0, start = 0; value < counts.length; start += counts[value++]) {
+            Arrays.fill(nums, start, start + counts[value], value);
+        }
+        return nums;
+    }
+
+    /// Many values are equally frequent, and k of them occur once more.
+    private static Input close(Rand r) {
+        int[] values = r.distinctInts(r.between(8, 30), -10_000, 10_000);
+        int k = r.between(1, values.length - 1);
+        int[] nums = new int[values.length * r.between(1, 3) + k];
+        Arrays.setAll(nums, i -> values[i % values.length]);
+        r.shuffle(nums);
         return input(nums, k);
     }
 
@@ -59,6 +93,13 @@ public final class Tests implements TestSuite {
         require(
                 k >= 1 && k <= distinct,
                 "k is between 1 and the number of distinct values, " + distinct + ", not " + k);
+    }
+
+    static void known(int[] nums, int k) {
+        require(untied(nums, k) == k, "What if several values are tied for the last place?");
+        require(
+                Arrays.stream(nums).allMatch(value -> value >= -10_000 && value <= 10_000),
+                "What if the values go up to a billion?");
     }
 
     static void check(int[] nums, int k, int[] expected, int[] actual) {

@@ -44,14 +44,24 @@ public final class Tests implements TestSuite {
                 strings("zmhifis", "gbevkfc", "x", "x"),
                 1);
         suite.edge("a tie at more than 127 copies each", "p,z,b,ab,".repeat(130).split(","), 3);
-        suite.random("few messages", 60, r -> log(r, r.between(1, 15), 2));
-        suite.random("more messages", 20, r -> log(r, r.between(30, 60), 3));
+        suite.edge(
+                "counts of 9, 10 and 100",
+                ("a,".repeat(9) + "b,".repeat(10) + "c,".repeat(100)).split(","),
+                3);
+        suite.extreme(
+                "one message 66,000 times, another one 33,000 times",
+                ("z,z,b,".repeat(33_000) + "a,a,c").split(","),
+                3);
+        suite.random("few messages", 60, r -> log(r, r.between(1, 15), 2, "abz"));
+        suite.random("more messages", 20, r -> log(r, r.between(30, 60), 3, "abz"));
+        suite.random("spaces", 10, r -> log(r, r.between(1, 15), 2, "ab "));
+        suite.random("long messages that differ in one letter", 30, Tests::similar);
         suite.scale("most are different", sizesUpTo(80_000), (r, n) -> large(r, n, 100));
         suite.scale("k is large", sizesUpTo(25_000), (r, n) -> large(r, n, n / 2));
     }
 
-    private static Input log(Rand r, int n, int lengthMax) {
-        String[] messages = r.words(n, 1, lengthMax, "ab ");
+    private static Input log(Rand r, int n, int lengthMax, String letters) {
+        String[] messages = r.words(n, 1, lengthMax, letters);
         int different = (int) Arrays.stream(messages).distinct().count();
         return input(messages, r.between(1, different));
     }
@@ -63,9 +73,19 @@ public final class Tests implements TestSuite {
             messages[i] =
                     i >= 100 && r.chance(0.45)
                             ? messages[r.chance(0.1) ? 0 : r.between(0, i - 1)]
-                            : r.word(8, "abcdefghijklmnopqrstuvwxyz ");
+                            : r.word(8, "abcdefghijklmnopqrstuvwxyz");
         }
         return input(messages, k);
+    }
+
+    private static Input similar(Rand r) {
+        String base = r.word(LENGTH_MAX, "az");
+        String[] messages = new String[r.between(10, 30)];
+        for (int i = 0; i < messages.length; i++) {
+            int at = r.pick(0, 14, LENGTH_MAX - 1);
+            messages[i] = base.substring(0, at) + r.word(1, "abqz") + base.substring(at + 1);
+        }
+        return input(messages, r.between(1, (int) Arrays.stream(messages).distinct().count()));
     }
 
     static void valid(String[] messages, int k) {
@@ -87,5 +107,11 @@ public final class Tests implements TestSuite {
                         + different
                         + ", not "
                         + k);
+    }
+
+    static void known(String[] messages, int k) {
+        require(
+                Arrays.stream(messages).noneMatch(message -> message.contains(" ")),
+                "What if messages can contain spaces?");
     }
 }

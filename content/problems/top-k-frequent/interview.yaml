@@ -5,7 +5,7 @@ clarifications:
       - What if there aren't enough messages?
       - Is k always valid?
   - question: Do spaces matter when I compare messages?
-    answer: Compare messages exactly, character by character. An extra space makes a different message. All letters are lowercase.
+    answer: Start with lowercase letters only. In the follow-up, compare messages exactly, so an extra space makes a different message.
     phrasings:
       - Should I trim the messages?
       - Are leading spaces significant?

@@ -42,9 +42,11 @@ public final class Tests implements TestSuite {
         suite.random("low", 60, r -> input(r.ints(r.between(1, 12), 0, 4)));
         suite.random("higher", 30, r -> input(r.ints(r.between(5, 40), 0, 30)));
         suite.random("very high", 10, r -> input(r.ints(r.between(3, 30), 0, HEIGHT_MAX)));
+        suite.random("a few peaks above low ground", 30, Tests::peaks);
         suite.scale("random", sizesUpTo(100_000), (r, n) -> input(r.ints(n, 0, HEIGHT_MAX)));
         suite.scale("a slope", sizesUpTo(100_000), (r, n) -> input(slope(n)));
         suite.scale("one valley", sizesUpTo(100_000), Tests::valley);
+        suite.extreme("almost two billion units of water", basin());
     }
 
     private static int[] slope(int n) {
@@ -58,6 +60,22 @@ public final class Tests implements TestSuite {
         Arrays.setAll(
                 heights,
                 i -> (int) ((long) HEIGHT_MAX * Math.abs(i - n / 3) / n) + r.between(0, 1));
+        return input(heights);
+    }
+
+    private static int[] basin() {
+        int[] heights = new int[COLUMNS_MAX];
+        heights[0] = HEIGHT_MAX;
+        heights[1] = 1;
+        heights[COLUMNS_MAX - 1] = HEIGHT_MAX - 1;
+        return heights;
+    }
+
+    /// The peaks get lower with their distance from a summit.
+    private static Input peaks(Rand r) {
+        int[] heights = new int[r.between(30, 100)];
+        int summit = r.between(0, heights.length - 1);
+        Arrays.setAll(heights, i -> r.chance(0.3) ? 110 - Math.abs(i - summit) : r.between(0, 3));
         return input(heights);
     }
 

@@ -48,8 +48,12 @@ public final class Tests implements TestSuite {
         suite.random("with zeros", 20, r -> cities(r, r.between(3, 6), 2));
         suite.random("same time both ways", 20, r -> symmetric(r, r.between(3, 7)));
         suite.random("long times", 20, r -> cities(r, r.between(5, 8), TIME_MAX));
+        suite.random("short roads mislead", 20, r -> misleading(r, r.between(7, 9)));
         suite.scale("all pairs", new int[] {11, 12, 13, 14, 15}, Tests::farApart);
         suite.extreme("many cities, and all times are 0", input((Object) constant(13, 0)));
+        suite.extreme("eleven cities where short roads mislead", misleading(Rand.seeded(1), 11));
+        suite.extreme("thirteen cities where short roads mislead", misleading(Rand.seeded(2), 13));
+        suite.extreme("the most cities, all far apart", farApart(Rand.seeded(3), CITIES_MAX));
     }
 
     private static int[][] constant(int n, int time) {
@@ -89,6 +93,20 @@ public final class Tests implements TestSuite {
             dist[i] = r.ints(n, TIME_MAX / 10 * 9, TIME_MAX);
             dist[i][0] /= 10; // so that the nearest city says little about the rest of a tour
             dist[i][i] = 0;
+        }
+        return input((Object) dist);
+    }
+
+    /// Each city adds its own time to all roads into it, and another to all roads out of it. Every
+    /// tour pays all of those, so only the small rest matters.
+    private static Input misleading(Rand r, int n) {
+        int[] in = r.ints(n, 0, 400_000);
+        int[] out = r.ints(n, 0, 400_000);
+        int[][] dist = new int[n][n];
+        for (int i = 0; i < n; i++) {
+            for (int j = 0; j < n; j++) {
+                dist[i][j] = i == j ? 0 : out[i] + in[j] + r.between(0, 999);
+            }
         }
         return input((Object) dist);
     }

@@ -1,6 +1,9 @@
 import static onsite.tests.Shapes.*;
 import static onsite.tests.Values.*;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -37,6 +40,8 @@ public final class Tests implements TestSuite {
         suite.edge("a chain deeper than 64 nodes", zigzag(80, depth -> depth));
         suite.random("small trees", 40, r -> input(r.binaryTree(r.between(0, 7), 0, 3)));
         suite.random("larger trees", 20, r -> input(r.binaryTree(r.between(15, 50), 0, VALUE_MAX)));
+        suite.random("deep, narrow trees", 30, r -> input(narrow(r, r.between(8, 80), 0, 1)));
+        suite.random("one leaf of a full tree goes on", 20, Tests::withTail);
         suite.scale(
                 "a chain to the left",
                 sizesUpTo(50_000),
@@ -49,6 +54,31 @@ public final class Tests implements TestSuite {
                 "full levels",
                 sizesUpTo(50_000),
                 (r, n) -> input(filledTree(n, i -> r.between(0, 99))));
+        suite.extreme("the most nodes, all equal", filledTree(NODES_MAX, i -> 0));
+    }
+
+    /// A tree with at most four nodes on each level.
+    private static TreeValue narrow(Rand r, int depth, int low, int high) {
+        List<Integer> levels = new ArrayList<>(List.of(r.between(low, high)));
+        int width = 1;
+        for (int level = 1; level < depth; level++) {
+            int places = 2 * width;
+            width = r.between(1, Math.min(places, 4));
+            for (int place : r.permutation(places)) {
+                levels.add(place < width ? Integer.valueOf(r.between(low, high)) : null);
+            }
+        }
+        return new TreeValue(levels);
+    }
+
+    private static Input withTail(Rand r) {
+        int leaves = 1 << r.between(3, 6);
+        List<Integer> levels = new ArrayList<>(Collections.nCopies(2 * leaves - 1, 0));
+        for (int places = 2 * leaves, i = r.between(1, 5); i > 0; places = 2, i--) {
+            levels.addAll(Collections.nCopies(places, null));
+            levels.set(levels.size() - r.between(1, places), 0);
+        }
+        return input(new TreeValue(levels));
     }
 
     static void valid(TreeValue root) {

@@ -43,8 +43,14 @@ public final class Tests implements TestSuite {
         suite.random("larger trees", 20, r -> tree(r.treeEdges(r.between(10, 40))));
         suite.random(
                 "chains with leaves", 15, r -> renamed(r, Shapes.caterpillar(r.between(3, 20))));
+        suite.random("long arms and bushy parts", 50, r -> renamed(r, arms(r, r.between(12, 60))));
         suite.scale("chain", doubling(BROKERS_MAX / 16, 5), (r, n) -> renamed(r, Shapes.chain(n)));
         suite.scale("random tree", doubling(BROKERS_MAX / 16, 5), (r, n) -> tree(r.treeEdges(n)));
+        int[][] broom = Shapes.star(50_000);
+        for (int i = broom.length - 5; i < broom.length; i++) {
+            broom[i][0] = i;
+        }
+        suite.extreme("a large star with one longer arm", tree(broom));
     }
 
     private static Input tree(int[][] edges) {
@@ -53,6 +59,20 @@ public final class Tests implements TestSuite {
 
     private static Input renamed(Rand r, int[][] edges) {
         return tree(r.renamed(edges, edges.length + 1));
+    }
+
+    /// Each stretch of new brokers forms an arm or a star, at any earlier broker.
+    private static int[][] arms(Rand r, int n) {
+        int[][] edges = new int[n - 1][];
+        for (int next = 1; next < n; ) {
+            int parent = r.between(0, next - 1);
+            boolean arm = r.chance(0.6);
+            for (int left = r.between(1, 9); left > 0 && next < n; left--, next++) {
+                edges[next - 1] = ints(parent, next);
+                parent = arm ? next : parent;
+            }
+        }
+        return edges;
     }
 
     static void valid(int[][] edges) {

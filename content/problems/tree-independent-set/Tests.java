@@ -40,9 +40,15 @@ public final class Tests implements TestSuite {
                 ints(1, WEIGHT_MAX, WEIGHT_MAX, WEIGHT_MAX, WEIGHT_MAX, WEIGHT_MAX));
         suite.edge("equal weights on a chain of even length", Shapes.chain(4), ints(2, 2, 2, 2));
         suite.edge("equal weights on a chain of odd length", Shapes.chain(5), ints(2, 2, 2, 2, 2));
+        suite.extreme("a star of 40,000 switches", Shapes.star(40_000), centreAlmostWins(40_000));
+        suite.extreme("a bushy tree of 2,000 switches", weighted(Rand.seeded(1), 2_000, 100));
         suite.random("small trees", 60, r -> weighted(r, r.between(1, 9), 10));
         suite.random("equal weights", 15, r -> weighted(r, r.between(5, 12), 1));
         suite.random("larger trees", 20, r -> weighted(r, r.between(10, 14), 100));
+        suite.random(
+                "heavy switches of almost equal weight",
+                30,
+                r -> input(r.treeEdges(12), r.ints(12, WEIGHT_MAX - 9, WEIGHT_MAX)));
         suite.scale(
                 "chain",
                 doubling(SWITCHES_MAX / 16, 5),
@@ -59,6 +65,13 @@ public final class Tests implements TestSuite {
 
     private static int[] weights(Rand r, int n) {
         return r.ints(n, 1, WEIGHT_MAX);
+    }
+
+    private static int[] centreAlmostWins(int n) {
+        int[] weights = new int[n];
+        Arrays.fill(weights, 1);
+        weights[0] = n - 2;
+        return weights;
     }
 
     static void valid(int[][] edges, int[] weights) {

@@ -2,7 +2,8 @@ name: Heaviest Independent Set of a Tree
 difficulty: medium
 category: dynamic-programming
 topics: [trees, depth-first-search, dynamic-programming, tree-dp]
-aliases: [House Robber III, LeetCode 337, maximum weight independent set, mwis]
+aliases: [House Robber III, maximum weight independent set, mwis]
+similarTo: [LeetCode 337]
 signature: "heaviestSet(edges: int[][], weights: int[]) -> long"
 checker: exact
 complexity: {time: n, space: n, n: switches}

@@ -119,8 +119,17 @@ public final class Tests implements TestSuite {
                 "the rest of a deleted branch does not come back with its beginning",
                 calls("insert abcd", "delete abcd", "insert ab", "startsWith abc", "search abcd"));
         suite.edge("words of the greatest length", longest());
+        suite.edge(
+                "words with the same Java hash code",
+                calls(
+                        "insert zmhifis",
+                        "search gbevkfc",
+                        "startsWith gbevkfc",
+                        "delete gbevkfc",
+                        "search zmhifis"));
         suite.random("two letters", 60, r -> mixed(r, r.between(8, 30), 3));
         suite.random("longer words", 20, r -> mixed(r, r.between(60, 120), 6));
+        suite.random("long words that differ in one letter", 30, Tests::similar);
         suite.scale("prefixes that miss in their last letter", sizesUpTo(50_000), Tests::misses);
         suite.extreme("the prefix of many deleted words", deleted());
         suite.extreme("256 words with one prefix", onePrefix());
@@ -212,6 +221,20 @@ public final class Tests implements TestSuite {
             trie.call("insert", spelled(i));
         }
         return input(trie.call("startsWith", "a").build());
+    }
+
+    private static Input similar(Rand r) {
+        int length = r.pick(14, 33, 66, LENGTH_MAX);
+        String stem = r.word(length, r.pick("a", "az", "abcdefghijklmnopqrstuvwxyz"));
+        int[] places = ints(0, r.between(1, length - 2), length - 1);
+        var trie = constructed();
+        for (int i = 0; i < 30; i++) {
+            var word = new StringBuilder(stem);
+            word.setCharAt(r.pick(places), r.chance(0.5) ? 'a' : 'q');
+            word.setLength(length - r.pick(0, 0, 1));
+            trie.call(r.pick("insert", "search", "startsWith", "delete"), word.toString());
+        }
+        return input(trie.build());
     }
 
     static void valid(Calls trie) {

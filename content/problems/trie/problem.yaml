@@ -2,7 +2,8 @@ name: Trie with Delete
 difficulty: medium
 category: trees-and-graphs
 topics: [trie, trees, strings, design]
-aliases: [Implement Trie (Prefix Tree), LeetCode 208, insert search startswith, dictionary tree]
+aliases: [dictionary tree]
+followUpTo: implement-trie-prefix-tree
 class: Trie
 constructor: ""
 methods: ["insert(word: string)", "search(word: string) -> boolean", "startsWith(prefix: string) -> boolean", "delete(word: string) -> boolean"]

@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import onsite.tests.*;
 
@@ -7,6 +8,7 @@ import onsite.tests.*;
 public final class Tests implements TestSuite {
     private static final int LENGTH_MAX = 200_000;
     private static final int VALUE_MAX = 1_000_000_000;
+    private static final int KNOWN_MAX = 1_000;
 
     @Override
     public void define(Suite suite) {
@@ -32,9 +34,14 @@ public final class Tests implements TestSuite {
                 "the target is more than 2^31 below the last number",
                 ints(-VALUE_MAX, 1 - VALUE_MAX, VALUE_MAX),
                 1 - 2 * VALUE_MAX);
+        suite.edge("-1,000 and 1,000", ints(-KNOWN_MAX, 0, 7, KNOWN_MAX), KNOWN_MAX);
+        suite.edge("the smallest target", ints(-KNOWN_MAX, -999, -2, 0, KNOWN_MAX), -KNOWN_MAX);
+        suite.edge("the smallest and the largest number", ints(-KNOWN_MAX, 3, 998, KNOWN_MAX), 0);
         suite.random("short arrays", 50, r -> numbers(r, r.between(2, 8), 20));
-        suite.random("longer arrays", 20, r -> numbers(r, r.between(20, 60), 3_000));
+        suite.random("longer arrays", 20, r -> numbers(r, r.between(20, 60), 500));
         suite.scale("the pair is in the middle", sizesUpTo(LENGTH_MAX), Tests::middlePair);
+        suite.extreme("the pair follows 140,000 zeros", pairAfterZeros(140_000), 2);
+        suite.extreme("70,000 equal numbers lie between the pair", framed(70_002, 1, 2, 4), 5);
     }
 
     private static Input numbers(Rand r, int n, int bound) {
@@ -50,12 +57,27 @@ public final class Tests implements TestSuite {
 
     /// All numbers are even but one, and only a sum with that one can be odd.
     private static Input middlePair(Rand r, int n) {
-        int[] numbers = r.sortedDistinctInts(n, -VALUE_MAX / 2, VALUE_MAX / 2 - 1);
-        for (int i = 0; i < n; i++) {
-            numbers[i] *= 2;
-        }
-        numbers[n / 2]++;
-        return input(numbers, numbers[n / 2] + numbers[n / 2 + 1]);
+        int[] numbers = new int[n];
+        Arrays.setAll(numbers, i -> i < n / 2 ? -2 * r.between(0, 500) : 2 * r.between(2, 500));
+        numbers[0] = 1;
+        numbers[1] = 2;
+        Arrays.sort(numbers);
+        return input(numbers, 3);
+    }
+
+    /// All values are equal, except for the first and the last one.
+    private static int[] framed(int n, int first, int between, int last) {
+        int[] values = new int[n];
+        Arrays.fill(values, between);
+        values[0] = first;
+        values[n - 1] = last;
+        return values;
+    }
+
+    private static int[] pairAfterZeros(int zeros) {
+        int[] numbers = new int[zeros + 2];
+        Arrays.fill(numbers, zeros, zeros + 2, 1);
+        return numbers;
     }
 
     static void valid(int[] numbers, int target) {
@@ -86,5 +108,12 @@ public final class Tests implements TestSuite {
             seen.merge((long) number, 1, Integer::sum);
         }
         return pairs;
+    }
+
+    static void known(int[] numbers, int target) {
+        require(
+                Math.abs(target) <= KNOWN_MAX
+                        && Arrays.stream(numbers).allMatch(value -> Math.abs(value) <= KNOWN_MAX),
+                "What if the numbers go up to a billion?");
     }
 }

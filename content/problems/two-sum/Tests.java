@@ -24,10 +24,16 @@ public final class Tests implements TestSuite {
                 ints(AMOUNT_MAX, AMOUNT_MAX - 1, -AMOUNT_MAX, 1, 5),
                 -AMOUNT_MAX + 5);
         suite.edge("other amounts repeat", ints(8, 8, 1, 8, 2, 8), 3);
+        suite.edge(
+                "amounts that differ by multiples of 65,536",
+                ints(65_537, 131_073, 2, 1, 65_538),
+                3);
         suite.random("short ledgers", 30, r -> ledger(r, r.between(2, 8), 20));
         suite.random("longer ledgers", 15, r -> ledger(r, r.between(20, 60), 1_000));
+        suite.random("huge amounts that almost add up", 30, Tests::nearMisses);
         suite.scale("ledger", sizesUpTo(100_000), (r, n) -> ledgerWithPairAtEnd(r, n));
         suite.extreme("the pair is at both ends of a long ledger", pairAtBothEnds(100_000));
+        suite.extreme("an equal pair after 70,000 zeros", afterZeros(70_000));
     }
 
     private static Input ledger(Rand r, int n, int bound) {
@@ -63,6 +69,26 @@ public final class Tests implements TestSuite {
         nums[0] = 41;
         nums[n - 1] = 59;
         return input(nums, 100);
+    }
+
+    private static Input nearMisses(Rand r) {
+        while (true) {
+            int[] nums = r.ints(r.between(6, 20), 0, 60);
+            for (int i = 0; i < nums.length; i++) {
+                nums[i] += r.pick(-999_999_000, 999_999_000);
+            }
+            int target = r.between(0, 120);
+            if (pairs(nums, target) == 1) {
+                return input(nums, target);
+            }
+        }
+    }
+
+    private static Input afterZeros(int zeros) {
+        int[] nums = new int[zeros + 2];
+        nums[zeros] = AMOUNT_MAX / 2;
+        nums[zeros + 1] = AMOUNT_MAX / 2;
+        return input(nums, AMOUNT_MAX);
     }
 
     static void valid(int[] nums, int target) {

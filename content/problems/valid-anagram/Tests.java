@@ -45,13 +45,25 @@ public final class Tests implements TestSuite {
                 "counts that agree in their lowest 16 bits",
                 "a".repeat(65_536),
                 "b".repeat(65_536));
-        suite.random("few characters", 60, r -> pair(r, r.between(0, 8), "ab0"));
-        suite.random("more characters", 20, r -> pair(r, r.between(20, 60), "abcdeABC12"));
+        for (int count : ints(2, 4, 8, 10, 16, 26, 31, 32, 256)) {
+            suite.edge(
+                    "one later letter makes up for " + count + " earlier ones",
+                    "a".repeat(count) + "c",
+                    "b".repeat(count + 1));
+        }
+        suite.edge(
+                "one other letter beside 64 times a", "a".repeat(64) + "b", "c" + "a".repeat(64));
+        suite.edge("equal sums of codes, squares, and cubes", "bcehilno", "adfgjkmp");
+        suite.edge("equal products of character codes", "cx", "ln");
+        suite.edge("equal sets, and two counts are exchanged", "aaabbbbccccc", "aaaaabbbbccc");
+        suite.random("few characters", 60, r -> pair(r, r.between(1, 8), "abz"));
+        suite.random("more letters", 20, r -> pair(r, r.between(20, 60), "abcdevwxyz"));
+        suite.random("more characters", 10, r -> pair(r, r.between(20, 60), "abcdeABC12"));
         suite.scale(
                 "one character",
                 sizesUpTo(250_000),
                 (r, n) -> input("a".repeat(n), "a".repeat(n - 1) + r.pick("a", "b")));
-        suite.scale("all characters", sizesUpTo(250_000), Tests::large);
+        suite.scale("all letters", sizesUpTo(250_000), Tests::large);
         suite.extreme(
                 "two long runs in opposite orders",
                 "a".repeat(90_000) + "b".repeat(90_000),
@@ -71,7 +83,7 @@ public final class Tests implements TestSuite {
     }
 
     private static Input large(Rand r, int n) {
-        String first = r.word(n, ALPHABET);
+        String first = r.word(n, ALPHABET.substring(0, 26));
         return input(first, shuffled(r, first));
     }
 
@@ -89,6 +101,13 @@ public final class Tests implements TestSuite {
     static void valid(String first, String second) {
         requireText(first, "first");
         requireText(second, "second");
+    }
+
+    static void known(String first, String second) {
+        require(!first.isEmpty() && !second.isEmpty(), "What if a string is empty?");
+        require(
+                (first + second).chars().allMatch(c -> c >= 'a' && c <= 'z'),
+                "What if there are uppercase letters and digits too?");
     }
 
     private static void requireText(String text, String name) {

@@ -5,12 +5,12 @@ clarifications:
       - Is the length always the same?
       - What if one string is longer?
   - question: Is it case-sensitive?
-    answer: Uppercase and lowercase letters are different characters.
+    answer: Start with lowercase letters only. In the follow-up, uppercase and lowercase letters are different characters.
     phrasings:
       - Should I ignore case?
       - Are a and A the same?
   - question: Are two empty strings anagrams?
-    answer: Strings can be empty, and two empty strings are anagrams of each other.
+    answer: Empty strings only come up in the follow-up. Two empty strings are anagrams of each other.
     phrasings:
       - What if both strings are empty?
       - Can a string be empty?

@@ -28,7 +28,7 @@ public final class Tests implements TestSuite {
         suite.edge("a square bracket is closed by a brace", "[}");
         suite.edge("a brace is closed by a parenthesis", "{)");
         suite.edge("two kinds cross", "([)]");
-        suite.edge("two kinds cross, nothing else is wrong", "{a[b}c]");
+        suite.edge("two kinds cross, nothing else is wrong", "{()[}]");
         suite.edge("closed before it is opened", ")(");
         suite.edge("one closing bracket too many at the end", "()())");
         suite.edge("one closing bracket too many in the middle", "())(()");
@@ -42,10 +42,19 @@ public final class Tests implements TestSuite {
         suite.edge("other characters between a pair", "( ~ ! z )");
         suite.edge("characters next to the brackets in ASCII", "'(*)|{z}~Z[\\]^");
         suite.edge("all three kinds close in the order in which they opened", "([{)]}");
-        suite.random("right", 30, r -> input(right(r, r.between(0, 14), true)));
+        suite.edge("two kinds cross, but all neighbors fit", "[([]])");
+        suite.edge("256 brackets stay open", "{".repeat(256));
+        suite.extreme("65,536 brackets stay open", "(".repeat(65_536));
+        suite.extreme(
+                "two kinds cross around 70,000 levels",
+                "[(" + "{".repeat(70_000) + "}".repeat(70_000) + "])");
+        suite.random("right", 30, r -> input(right(r, r.between(1, 14), false)));
+        suite.random("other characters", 10, r -> input(right(r, r.between(0, 14), true)));
         suite.random("one character is changed", 30, Tests::changed);
         suite.random("one character is missing", 15, Tests::shortened);
         suite.random("brackets at random", 25, r -> input(r.word(r.between(1, 6), "()[]{}")));
+        suite.random("two closing brackets are swapped", 60, Tests::swapped);
+        suite.random("two kinds cross around deep nesting", 30, Tests::crossed);
         suite.scale("nested as deep as possible", sizesUpTo(200_000), Tests::deep);
         suite.scale("brackets open, none closes", sizesUpTo(200_000), Tests::opening);
         suite.scale(
@@ -106,6 +115,30 @@ public final class Tests implements TestSuite {
         return input("[" + "(".repeat(n / 2) + ")".repeat(n / 2 - 1));
     }
 
+    /// Neither follows an opening bracket, so all counts and all neighbors still fit.
+    private static Input swapped(Rand r) {
+        while (true) {
+            var text = new StringBuilder(right(r, r.between(4, 15), false));
+            int i = r.between(1, text.length() - 1);
+            int j = r.between(1, text.length() - 1);
+            String around = text.substring(i - 1, i + 1) + text.substring(j - 1, j + 1);
+            if (around.matches("[)\\]}]+") && text.charAt(i) != text.charAt(j)) {
+                text.setCharAt(i, around.charAt(3));
+                text.setCharAt(j, around.charAt(1));
+                return input(text.toString());
+            }
+        }
+    }
+
+    private static Input crossed(Rand r) {
+        String text = "";
+        for (int depth = r.between(10, 80); depth > 0; depth--) {
+            int kind = r.between(0, 2);
+            text = OPENING.charAt(kind) + text + CLOSING.charAt(kind);
+        }
+        return input("(" + r.pick("[(%s])", "{[%s}]", "({%s)}").formatted(text) + ")");
+    }
+
     static void valid(String text) {
         require(
                 text.length() <= CHARACTERS_MAX,
@@ -113,5 +146,12 @@ public final class Tests implements TestSuite {
         require(
                 text.chars().allMatch(c -> c >= ' ' && c <= '~'),
                 "text has only printable ASCII characters and spaces");
+    }
+
+    static void known(String text) {
+        require(!text.isEmpty(), "What if the text is empty?");
+        require(
+                text.chars().allMatch(c -> (OPENING + CLOSING).indexOf(c) >= 0),
+                "What if the text also contains other characters, which you should ignore?");
     }
 }

@@ -1,12 +1,12 @@
 clarifications:
   - question: What should I return if there are no brackets at all?
-    answer: Return true, because nothing is left open.
+    answer: Return true, because nothing is left open. That only matters in the follow-up, though. For now, the text has at least one bracket.
     phrasings:
       - Is an empty string valid?
       - Is an empty string balanced?
       - Can the text be empty?
   - question: Do brackets inside quotes count?
-    answer: Every bracket counts. Quotes and backslashes have no special meaning.
+    answer: Every bracket counts. The text contains nothing but brackets.
     phrasings:
       - Can a bracket be escaped?
       - Do I have to parse strings?
@@ -16,7 +16,7 @@ clarifications:
       - Is there a limit on the depth?
       - Is recursion safe here?
   - question: Do angle brackets count?
-    answer: Only the three kinds in the statement count. Treat all others as ordinary characters.
+    answer: Only the three kinds in the statement occur.
     phrasings:
       - Are there other kinds of brackets?
       - What about less-than signs?

@@ -41,6 +41,12 @@ public final class Tests implements TestSuite {
         suite.edge("a and z count", "a-z");
         suite.edge("A and Z count", "A-Z");
         suite.edge("quotes", "\"'a'\"");
+        suite.edge("the same Java hash code both ways", "fdaammawxaa");
+        suite.edge("the same weighted sum both ways", "fbaacaf");
+        suite.edge("every sign on one side", "a !\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~ba");
+        suite.edge("a digit and a letter with the same low bits", "a9ya");
+        suite.edge(
+                "long numbers that differ in the middle", "1".repeat(20) + "23" + "1".repeat(20));
         suite.random("any short text", 30, r -> input(r.word(r.between(1, 5), "aA1-")));
         suite.random("palindromes", 40, r -> input(mirrored(r, r.between(0, 12), 0)));
         suite.random("one character off", 30, r -> input(mirrored(r, r.between(2, 12), 1)));
@@ -50,6 +56,11 @@ public final class Tests implements TestSuite {
                 "the middle differs",
                 sizesUpTo(500_000),
                 (r, n) -> input("a".repeat(n / 2 - 1) + "xy" + "a".repeat(n / 2 - 1)));
+        suite.extreme("the same polynomial hash both ways", thueMorse(2_048));
+        suite.extreme(
+                "one letter differs, far from the middle and the ends",
+                "a".repeat(70_001) + "b" + "a".repeat(200_000));
+        suite.extreme("all letters come after a long run of signs", ".".repeat(140_000) + "abA");
     }
 
     /// A palindrome of 2 · half letters and digits, with other characters here and there, but for
@@ -74,6 +85,14 @@ public final class Tests implements TestSuite {
         return front + new StringBuilder(front).reverse();
     }
 
+    private static String thueMorse(int n) {
+        var text = new StringBuilder();
+        for (int i = 0; i < n; i++) {
+            text.append("ab".charAt(Integer.bitCount(i) % 2));
+        }
+        return text.toString();
+    }
+
     static void valid(String text) {
         require(
                 text.length() <= LENGTH_MAX,
@@ -81,5 +100,9 @@ public final class Tests implements TestSuite {
         require(
                 text.chars().allMatch(c -> c >= ' ' && c <= '~'),
                 "text has only printable ASCII characters, from blank to tilde");
+    }
+
+    static void known(String text) {
+        require(!text.isEmpty(), "What if the text is empty?");
     }
 }

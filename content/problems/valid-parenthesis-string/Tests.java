@@ -30,8 +30,14 @@ public final class Tests implements TestSuite {
         suite.edge("a closing parenthesis before the first star", "())*(");
         suite.edge("the totals match without the stars, the order doesn't", "*))((*");
         suite.edge("a star has to close an early parenthesis", "((*)(*)");
+        suite.edge("many stars, then an opening parenthesis", "*".repeat(80) + "(()");
+        suite.edge("one star too few to close", "(".repeat(50) + "*".repeat(49));
+        suite.edge("one star too few to open", "*".repeat(49) + ")".repeat(50));
+        suite.edge("256 parentheses stay open", "(".repeat(257) + ")");
+        suite.edge("deep nesting with a single star", "(".repeat(130) + "*" + ")".repeat(129));
         suite.random("short strings", 80, r -> input(r.word(r.between(1, 8), "()*")));
         suite.random("balanced, with some stars", 40, r -> starred(r, r.between(2, 10), 0.3));
+        suite.random("balanced, with a few characters changed", 60, Tests::changed);
         suite.scale("stars only", sizesUpTo(LENGTH_MAX), (r, n) -> input("*".repeat(n)));
         suite.scale(
                 "stars close everything",
@@ -54,6 +60,14 @@ public final class Tests implements TestSuite {
             }
         }
         return input(text.toString());
+    }
+
+    private static Input changed(Rand r) {
+        char[] text = r.nested(r.between(5, 20), "()").toCharArray();
+        for (int changes = r.between(2, 7); changes > 0; changes--) {
+            text[r.between(1, text.length - 2)] = "**()".charAt(r.between(0, 3));
+        }
+        return input(new String(text));
     }
 
     static void valid(String text) {

@@ -57,6 +57,8 @@ public final class Tests implements TestSuite {
         suite.edge("a chain that grows to the right", rightChain(5, depth -> depth));
         suite.edge("a chain that closes in", zigzag(6, Tests::closingIn));
         suite.edge("a chain that opens", zigzag(6, depth -> depth % 2 == 0 ? depth : -depth));
+        suite.edge("huge keys that are neighbors", tree(MAX - 1, MAX - 2, MAX));
+        suite.edge("very negative keys that are neighbors", tree(MIN + 1, MIN, MIN + 2));
         suite.random("search trees", 30, r -> input(searchTree(r, r.between(1, 12))));
         suite.random("search trees with a wrong key", 40, r -> input(nearly(r, r.between(2, 12))));
         suite.random("one child each", 60, r -> input(bent(r, r.between(3, 8))));
@@ -66,6 +68,10 @@ public final class Tests implements TestSuite {
                 "larger search trees with a wrong key",
                 10,
                 r -> input(nearly(r, r.between(30, 60))));
+        suite.random(
+                "only a distant ancestor decides",
+                30,
+                r -> input(hook(r.between(7, 150), r.pick(-1, 1), r.between(-1, 1))));
         suite.scale(
                 "a chain that falls to the left",
                 sizesUpTo(50_000),
@@ -79,6 +85,10 @@ public final class Tests implements TestSuite {
                 sizesUpTo(50_000),
                 (r, n) -> input(zigzag(n, Tests::closingIn)));
         suite.scale("a bushy search tree", sizesUpTo(50_000), (r, n) -> input(searchTree(r, n)));
+        suite.extreme("a key equals the root 5,000 levels above it", hook(5_000, 1, 0));
+        suite.extreme(
+                "only the last key of a long chain is wrong",
+                rightChain(20_000, depth -> Math.min(depth, 19_998)));
     }
 
     /// Keys for a chain that turns left and right in turn: each lies between all those before.
@@ -138,7 +148,25 @@ public final class Tests implements TestSuite {
         return new TreeValue(levels);
     }
 
+    /// From the root 0 one step to a side, then a chain that comes back toward it.
+    ///
+    /// @param side 1 for right, -1 for left
+    /// @param last how far the last key is on that side of 0
+    private static TreeValue hook(int n, int side, int last) {
+        var levels = new ArrayList<Integer>(List.of(0));
+        for (int node = 1; node < n; node++) {
+            int key = side * (node == n - 1 ? last : n - node);
+            boolean left = (node == 1) == (side < 0);
+            levels.addAll(left ? Arrays.asList(key, null) : Arrays.asList(null, key));
+        }
+        return new TreeValue(levels);
+    }
+
     static void valid(TreeValue root) {
         require(root.size() <= NODES_MAX, "the tree has 0 to 100,000 nodes, not " + root.size());
+    }
+
+    static void known(TreeValue root) {
+        require(root.size() > 0, "What if the tree is empty?");
     }
 }

@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.stream.IntStream;
 import onsite.tests.*;
 
@@ -29,9 +30,14 @@ public final class Tests implements TestSuite {
                     board("" + row + (column + 2) + 3, "" + (row + 2) + column + 3));
         }
         suite.edge("only fives", input((Object) "555555555 ".repeat(9).split(" ")));
+        suite.edge("the same digit three times in a box", board("337", "447", "557"));
         suite.random("a few digits", 40, r -> input((Object) any(r, r.between(2, 12))));
         suite.random("valid boards", 30, r -> input((Object) solved(r, r.between(0, 81))));
         suite.random("one digit is changed", 40, Tests::changed);
+        suite.random("only two digits, equal and close", 60, Tests::pair);
+        suite.random("full, with two rows exchanged", 15, Tests::exchangedRows);
+        suite.random("full, with two neighbors exchanged", 20, Tests::exchangedNeighbors);
+        suite.random("full, and all sums are 45", 20, Tests::rightSums);
         suite.scale(
                 "valid boards with n digits",
                 doubling(5, 5),
@@ -102,6 +108,54 @@ public final class Tests implements TestSuite {
 
     private static String[] rows(char[][] board) {
         return Arrays.stream(board).map(String::new).toArray(String[]::new);
+    }
+
+    private static Input pair(Rand r) {
+        int row = r.between(0, 6);
+        int column = r.between(0, 6);
+        int digit = r.between(1, 9);
+        int[] rows = r.distinctInts(2, row, row + 2);
+        int[] columns = r.distinctInts(2, column, column + 2);
+        return board("" + rows[0] + columns[0] + digit, "" + rows[1] + columns[1] + digit);
+    }
+
+    /// Only boxes can have a digit twice.
+    private static Input exchangedRows(Rand r) {
+        String[] board = solved(r, 81);
+        Collections.swap(Arrays.asList(board), r.between(0, 5), r.between(6, 8));
+        return input((Object) board);
+    }
+
+    /// Both are in one box, so only columns or only rows have a digit twice.
+    private static Input exchangedNeighbors(Rand r) {
+        char[][] board = full(r);
+        int row = 3 * r.between(0, 2) + r.between(0, 1);
+        int column = 3 * r.between(0, 2) + r.between(0, 1);
+        int down = r.between(0, 1);
+        char kept = board[row][column];
+        board[row][column] = board[row + down][column + 1 - down];
+        board[row + down][column + 1 - down] = kept;
+        return input((Object) rows(board));
+    }
+
+    /// In a square within one box, two digits grow by 1 and two shrink by 1.
+    private static Input rightSums(Rand r) {
+        while (true) {
+            char[][] board = full(r);
+            int row = 3 * r.between(0, 2);
+            int column = 3 * r.between(0, 2);
+            board[row][column]++;
+            board[row][column + 1]--;
+            board[row + 1][column]--;
+            board[row + 1][column + 1]++;
+            if (String.join("", rows(board)).matches("[1-9]+")) {
+                return input((Object) rows(board));
+            }
+        }
+    }
+
+    private static char[][] full(Rand r) {
+        return Arrays.stream(solved(r, 81)).map(String::toCharArray).toArray(char[][]::new);
     }
 
     static void valid(String[] board) {

@@ -12,8 +12,14 @@ public final class Tests implements TestSuite {
         suite.edge("no gate", rows(ints(EMPTY, EMPTY), ints(-1, EMPTY)));
         suite.edge("a gate only diagonally", rows(ints(0, -1), ints(-1, EMPTY)));
         suite.edge("gates at both ends", rows(ints(0, EMPTY, EMPTY, EMPTY, EMPTY, 0)));
+        suite.edge("three rows of 250 cells", floor(Rand.seeded(2), 3, 250, 0.005, 0.05));
+        suite.edge("three columns of 250 cells", floor(Rand.seeded(3), 250, 3, 0.005, 0.05));
         suite.random(
                 "small floors", 70, r -> floor(r, r.between(1, 6), r.between(1, 6), 0.12, 0.25));
+        suite.random(
+                "few gates and many walls",
+                40,
+                r -> floor(r, r.between(7, 18), r.between(7, 18), 0.02, 0.3));
         suite.scale("a winding corridor", sizesUpTo(62_500), (r, n) -> corridor(side(n), -1));
         suite.scale("many gates", sizesUpTo(62_500), (r, n) -> floor(r, side(n), side(n), 0.1, 0));
         suite.scale("a corridor lined with gates", sizesUpTo(62_500), (r, n) -> lined(side(n)));

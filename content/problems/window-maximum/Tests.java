@@ -1,5 +1,6 @@
 import static onsite.tests.Values.*;
 
+import java.util.Arrays;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -37,12 +38,15 @@ public final class Tests implements TestSuite {
                 "the largest and the smallest offset",
                 ints(OFFSET_MAX, -OFFSET_MAX, -OFFSET_MAX, OFFSET_MAX, OFFSET_MAX),
                 2);
+        suite.edge("the smallest offset of the constraints", ints(-10_000, -10_000, 10_000), 2);
+        suite.extreme("70,000 equal maximums leave one by one", plateau(140_000), 68_000);
         suite.random("few different offsets", 50, r -> series(r, r.between(1, 12), 2));
         suite.random("longer series", 25, r -> series(r, r.between(15, 60), 40));
         suite.random("any offsets", 10, r -> series(r, r.between(2, 30), OFFSET_MAX));
+        suite.random("long falls with sudden rises", 30, Tests::sawtooth);
         suite.scale("any order", sizesUpTo(200_000), Tests::anyOrder);
-        suite.scale("all fall", sizesUpTo(200_000), (r, n) -> input(steps(r, n, -1), n / 2));
-        suite.scale("all rise", sizesUpTo(200_000), (r, n) -> input(steps(r, n, 1), n / 2));
+        suite.scale("all fall", sizesUpTo(200_000), (r, n) -> input(steps(n, -1), n / 2));
+        suite.scale("all rise", sizesUpTo(200_000), (r, n) -> input(steps(n, 1), n / 2));
     }
 
     private static Input series(Rand r, int n, int bound) {
@@ -50,15 +54,29 @@ public final class Tests implements TestSuite {
     }
 
     private static Input anyOrder(Rand r, int n) {
-        return input(r.ints(n, -OFFSET_MAX, OFFSET_MAX), n / 2);
+        return input(r.ints(n, -10_000, 10_000), n / 2);
     }
 
-    private static int[] steps(Rand r, int n, int direction) {
+    private static int[] steps(int n, int direction) {
         int[] offsets = new int[n];
         for (int i = 0; i < n; i++) {
-            offsets[i] = direction * (3 * i + r.between(0, 2));
+            offsets[i] = direction * (int) (20_000L * i / n - 10_000);
         }
         return offsets;
+    }
+
+    private static int[] plateau(int n) {
+        int[] offsets = new int[n];
+        Arrays.fill(offsets, 0, n / 2, 1);
+        return offsets;
+    }
+
+    private static Input sawtooth(Rand r) {
+        int[] offsets = new int[r.between(50, 100)];
+        for (int i = 1; i < offsets.length; i++) {
+            offsets[i] = offsets[i - 1] + (r.chance(0.05) ? r.between(5, 30) : -r.between(0, 2));
+        }
+        return input(offsets, r.between(8, 40));
     }
 
     static void valid(int[] offsets, int k) {
@@ -69,5 +87,11 @@ public final class Tests implements TestSuite {
         require(
                 k >= 1 && k <= offsets.length,
                 "k lies between 1 and the length of offsets, " + offsets.length + ", not " + k);
+    }
+
+    static void known(int[] offsets, int k) {
+        require(
+                Arrays.stream(offsets).allMatch(value -> value >= -10_000 && value <= 10_000),
+                "What if the values go up to a billion?");
     }
 }

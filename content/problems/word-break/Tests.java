@@ -36,15 +36,39 @@ public final class Tests implements TestSuite {
                 strings("abcdefghijklmnopqrst", "x"));
         suite.edge("more than 2^64 ways to split", "a".repeat(94), strings("a", "aa"));
         suite.edge("another word with the same Java hash code", "zmhifis", strings("gbevkfc"));
+        suite.edge(
+                "long words that differ in the first letter",
+                "b" + "a".repeat(19),
+                strings("c" + "a".repeat(19), "a"));
         suite.random("two letters", 60, r -> text(r, r.between(1, 12), "ab", 3));
         suite.random("three letters", 30, r -> text(r, r.between(4, 12), "abc", 6));
         suite.random("words in a row", 40, Tests::concatenated);
-        suite.scale("the last letter doesn't fit", doubling(62, 5), (r, n) -> equal(n, true));
-        suite.scale("the first letter doesn't fit", doubling(62, 5), (r, n) -> equal(n, false));
+        suite.scale("the last letter doesn't fit", sizes(), (r, n) -> equal(n, true));
+        suite.scale("the first letter doesn't fit", sizes(), (r, n) -> equal(n, false));
         suite.extreme(
                 "two words overlap in the middle of a long text",
                 "a".repeat(60) + "bcd" + "a".repeat(60),
                 strings("a", "aa", "bc", "cd"));
+        suite.extreme(
+                "the short first word is right, as only the end shows",
+                "x" + "ab".repeat(149) + "c",
+                strings("xa", "x", "ab", "ba", "abc"));
+        suite.extreme(
+                "the long first word is right, as only the end shows",
+                "xa" + "ba".repeat(148) + "c",
+                strings("x", "xa", "ab", "ba", "bac"));
+        suite.extreme(
+                "an odd length, and only words of even length",
+                "a".repeat(299),
+                runs(2, 4, 6, 8, 20));
+        suite.extreme(
+                "the longest text that two lengths can't fill", "a".repeat(287), runs(17, 19));
+        suite.extreme("two lengths fill the text in only one ratio", "a".repeat(288), runs(17, 19));
+        suite.extreme("300 words, and the last one is needed", manyWords(Rand.seeded(1)));
+    }
+
+    private static int[] sizes() {
+        return ints(75, 150, 300, 500, 992);
     }
 
     private static Input text(Rand r, int n, String letters, int words) {
@@ -78,6 +102,19 @@ public final class Tests implements TestSuite {
         return input(last ? run + "b" : "b" + run, words);
     }
 
+    private static String[] runs(int... lengths) {
+        return Arrays.stream(lengths).mapToObj("a"::repeat).toArray(String[]::new);
+    }
+
+    private static Input manyWords(Rand r) {
+        String[] words = r.words(300, 15, WORD_LENGTH_MAX, "abcdz");
+        var s = new StringBuilder();
+        for (int i = 0; i < 14; i++) {
+            s.append(r.pick(words));
+        }
+        return input(s + words[299], words);
+    }
+
     static void valid(String s, String[] words) {
         require(
                 !s.isEmpty() && s.length() <= LENGTH_MAX,
@@ -99,5 +136,9 @@ public final class Tests implements TestSuite {
         require(
                 text.chars().allMatch(c -> c >= 'a' && c <= 'z'),
                 "s and words have only lowercase letters from a to z, unlike '" + text + "'");
+    }
+
+    static void known(String s, String[] words) {
+        require(s.length() <= 300, "What if the string has 1,000 letters?");
     }
 }

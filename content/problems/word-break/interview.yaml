@@ -27,7 +27,7 @@ clarifications:
 hints:
   - Split "cabinn" into the words "cab", "cabin", and "inn", always taking the longest word that fits. What goes wrong? Would the shortest word always work?
   - Suppose you've matched some words at the start. What do you need to know about them to continue?
-  - Only the index where the remaining suffix starts matters, and there are at most 1,000 of them. How can you avoid solving the same suffix twice?
+  - Only the index where the remaining suffix starts matters, and there are at most 300 of them. How can you avoid solving the same suffix twice?
   - Use dynamic programming over prefixes. The empty prefix can be split. From each index that you can reach, try every word, and mark the index where it ends. Return whether you've marked the end of the string.
 followUps:
   - question: How would you return one way to split the string?

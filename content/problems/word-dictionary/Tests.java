@@ -54,8 +54,13 @@ public final class Tests implements TestSuite {
                 "the shorter word comes after the longer",
                 calls("add abab", "add ab", "search .b", "search .b.b", "search aba"));
         suite.edge("the greatest length", longest());
+        suite.edge(
+                "two words with the same Java hash code",
+                calls("add gbevkfc", "search zmhifis", "add zmhifis", "search .mhifis"));
+        suite.edge("only the last of 26 branches matches", branches());
         suite.random("two letters", 60, r -> mixed(r, r.between(6, 25), 4));
         suite.random("longer words", 20, r -> mixed(r, r.between(60, 120), 6));
+        suite.random("long words that differ in a few letters", 40, Tests::similar);
         suite.scale("dots late in the pattern", sizesUpTo(50_000), (r, n) -> searches(r, n, 5));
         suite.scale("dots anywhere", sizesUpTo(8_000), (r, n) -> searches(r, n, 0));
     }
@@ -130,6 +135,32 @@ public final class Tests implements TestSuite {
             pattern.setCharAt(r.between(from, word.length() - 1), '.');
         }
         return pattern.toString();
+    }
+
+    private static Calls branches() {
+        var dictionary = constructed();
+        for (char letter = 'a'; letter <= 'z'; letter++) {
+            dictionary.call("add", "" + letter + letter + letter);
+        }
+        return dictionary.call("search", "..z").call("search", ".yz").build();
+    }
+
+    private static Input similar(Rand r) {
+        String base = r.word(r.between(7, LENGTH_MAX), "anz");
+        var dictionary = constructed();
+        for (int i = 0; i < 30; i++) {
+            var word = new StringBuilder(base);
+            for (int changes = r.between(1, 2); changes > 0; changes--) {
+                word.setCharAt(r.between(0, base.length() - 1), (char) r.between('a', 'z'));
+            }
+            if (i % 3 == 0) {
+                dictionary.call("add", word.toString());
+            } else {
+                dictionary.call("search", dotted(r, word.toString(), r.between(0, DOTS_MAX), 0));
+            }
+        }
+        dictionary.call("add", base).call("search", dotted(r, base, DOTS_MAX, 0));
+        return input(dictionary.build());
     }
 
     static void valid(Calls dictionary) {

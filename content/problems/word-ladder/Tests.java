@@ -20,12 +20,27 @@ public final class Tests implements TestSuite {
                 "abcdefghij",
                 "zbcdefghiz",
                 List.of("abcdefghiz", "zbcdefghiz"));
+        suite.edge(
+                "different words with the same hash code",
+                "arnhtnbqh",
+                "bgzfgtwso",
+                List.of("brnhtnbqh", "bgzfgtwso"));
+        suite.edge(
+                "long words that differ at both ends",
+                "aaaaaaaaaa",
+                "baaaaaaazz",
+                List.of("baaaaaaaaa", "zzaaaaaaab", "baaaaaaazz"));
         suite.random("two letters", 30, r -> words(r, 2, "abcz", r.between(1, 9)));
         suite.random(
                 "longer words",
                 50,
                 r -> words(r, r.between(3, 4), r.pick("ab", "abz"), r.between(8, 25)));
+        suite.random("many words", 30, r -> words(r, 5, "abc", r.between(50, 90)));
+        suite.random("a winding ladder with shortcuts", 30, r -> walk(r, r.between(20, 60), "ab"));
         suite.scale("the end is beyond all other words", sizesUpTo(30_000), Tests::dense);
+        suite.extreme(
+                "a ladder of hundreds of words",
+                walk(Rand.seeded(1), 600, "abcdefghijklmnopqrstuvwxyz"));
     }
 
     private static Input words(Rand r, int length, String letters, int count) {
@@ -55,6 +70,23 @@ public final class Tests implements TestSuite {
         }
         r.shuffle(words);
         return input("aaaaa", "zzzzz", List.of(words));
+    }
+
+    /// Changes one position after the other, skipping some.
+    private static Input walk(Rand r, int steps, String letters) {
+        String begin = r.word(10, letters);
+        var word = new StringBuilder(begin);
+        String[] words = new String[steps];
+        for (int i = 0; i < steps; i++) {
+            word.setCharAt(i % 10, r.word(1, letters).charAt(0));
+            words[i] = word.toString();
+        }
+        String end = words[steps - 1];
+        if (end.equals(begin)) {
+            return walk(r, steps, letters);
+        }
+        r.shuffle(words);
+        return input(begin, end, Arrays.stream(words).distinct().toList());
     }
 
     static void valid(String beginWord, String endWord, List<String> wordList) {

@@ -38,11 +38,30 @@ public final class Tests implements TestSuite {
         suite.edge("the first and the last letter of the alphabet", grid("az"), grid("az", "za"));
         suite.edge(
                 "in all four directions", grid("xnx", "wce", "xsx"), grid("cn", "cs", "ce", "cw"));
+        suite.edge(
+                "words with the same Java hash code", grid("wajpfxp"), grid("hphrjnd", "wajpfxp"));
+        suite.edge(
+                "ten letters need one cell more",
+                grid("aaa", "aaa", "aaa"),
+                grid("a".repeat(10), "a".repeat(9)));
+        suite.edge(
+                "a word returns to its first cell after eight steps",
+                grid("abc", "hxd", "gfe"),
+                grid("abcdefgha", "abcdefghx", "bcdefghab"));
+        suite.edge("two rows of 32 cells", grid("a".repeat(32), "b".repeat(32)), grid("ab", "ba"));
         suite.random("two letters", 30, r -> puzzle(r, r.between(1, 3), r.between(1, 3), "ab", 5));
         suite.random(
                 "four letters", 40, r -> puzzle(r, r.between(2, 4), r.between(2, 4), "abcd", 6));
+        suite.random(
+                "long, winding words",
+                30,
+                r -> winding(r, r.between(3, 4), 3, r.pick("ab", "abcdef")));
         suite.scale("words with the same beginning", sizes(), Tests::sameBeginning);
         suite.scale("random letters", sizes(), Tests::randomLetters);
+        suite.extreme(
+                "winding words in a wide grid", winding(Rand.seeded(1), 3, SIDE_MAX, "abcdefgh"));
+        suite.extreme(
+                "winding words in a tall grid", winding(Rand.seeded(2), SIDE_MAX, 3, "abcdefgh"));
     }
 
     private static String[] grid(String... rows) {
@@ -107,6 +126,32 @@ public final class Tests implements TestSuite {
 
     private static int side(int n) {
         return (int) Math.round(Math.sqrt(n / 11.0));
+    }
+
+    /// Words along paths that use no cell twice, and each of them with another last letter.
+    private static Input winding(Rand r, int rows, int columns, String letters) {
+        String[] grid = r.words(rows, columns, columns, letters);
+        Set<String> words = new LinkedHashSet<>();
+        int[] steps = {0, 1, 0, -1, 0};
+        for (int i = 0; i < rows + columns; i++) {
+            int row = r.between(0, rows - 1);
+            int column = r.between(0, columns - 1);
+            Set<Integer> used = new LinkedHashSet<>(Set.of(row * columns + column));
+            var word = new StringBuilder().append(grid[row].charAt(column));
+            for (int tries = 0; tries < 60 && word.length() < LENGTH_MAX; tries++) {
+                int way = r.between(0, 3);
+                int y = Math.clamp(row + steps[way], 0, rows - 1);
+                int x = Math.clamp(column + steps[way + 1], 0, columns - 1);
+                if (used.add(y * columns + x)) {
+                    row = y;
+                    column = x;
+                    word.append(grid[y].charAt(x));
+                }
+            }
+            words.add(word.toString());
+            words.add(word.substring(0, word.length() - 1) + r.word(1, letters));
+        }
+        return input(grid, words.toArray(String[]::new));
     }
 
     static void valid(String[] grid, String[] words) {

@@ -52,9 +52,28 @@ public final class Tests implements TestSuite {
                 "from the first row of the largest grid to the last",
                 grid("axxxxx", "bxxxxx", "cxxxxx", "dxxxxx", "exxxxx", "fghxxx"),
                 "abcdefgh");
+        suite.edge(
+                "a rack fails on one way and fits on another",
+                grid("aaaa", "aabb", "abba"),
+                "baaaaabaa");
+        suite.edge(
+                "two ways reach a rack with the same letters",
+                grid("bbab", "abab", "aaaa"),
+                "bbbaaabaa");
+        suite.edge("back to the start after six racks", grid("abcx", "feda"), "abcdefa");
+        suite.edge(
+                "back to the start after eight racks", grid("abcx", "hxdx", "gfea"), "abcdefgha");
+        suite.edge(
+                "the last rack of the largest grid would be used twice",
+                grid("axxxxx", "xxxxxx", "xxxxxx", "xxxxxx", "xxxxxx", "xxxxba"),
+                "aba");
         suite.random("two kinds", 40, r -> anyWord(r, r.between(1, 3), r.between(1, 7), "ab"));
         suite.random("more kinds", 20, r -> anyWord(r, r.between(1, 4), r.between(1, 5), "abC"));
         suite.random("a way exists", 30, Tests::laidWord);
+        suite.random(
+                "long words of two letters",
+                40,
+                r -> input(r.words(3, 4, 4, "aab"), r.word(r.between(8, LETTERS_MAX), "aab")));
         suite.scale(
                 "one kind, and the last letter is out of reach",
                 IntStream.rangeClosed(5, LETTERS_MAX).toArray(),

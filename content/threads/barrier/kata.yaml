@@ -4,8 +4,23 @@ difficulty: medium
 topics: [condition-variables, ordering]
 minutes: 20
 class: Barrier
+promises:
+  race: Data races
+  hangs: Progress
+  crashes: Waits until all threads have called this method in the current round.
+  otherwise: Synchronization
+words:
+  '([AB])1': '$1 arrives at the barrier'
+  '([AB])2': '$1 passes the first round'
+  '([AB])3': '$1 passes the second round'
+  '[BCT]': '$0 arrives at the barrier'
+  'on': a thread passes the barrier
+  'one|two|three|four': a thread passes round $0
+  done: all threads finish
 programs:
   - about: Two threads meet twice.
+    promise:
+      hangs: Progress | Reuse
     create: var barrier = new Barrier(2)
     threads:
       A: print("A1"); barrier.await(); print("A2"); barrier.await(); print("A3")
@@ -19,6 +34,8 @@ programs:
       C: pause(1); print("C"); barrier.await(); print("on")
     prints: C on on on
   - about: Three threads meet twice.
+    promise:
+      hangs: Progress | Reuse
     create: var barrier = new Barrier(3)
     threads:
       A: barrier.await(); print("one"); barrier.await(); print("two")
@@ -26,12 +43,14 @@ programs:
       C: barrier.await(); print("one"); barrier.await(); print("two")
     prints: one one one two two two
   - about: Two threads meet four times.
+    promise: Reuse
     create: var barrier = new Barrier(2)
     threads:
       T1: barrier.await(); print("one"); barrier.await(); print("two"); barrier.await(); print("three"); barrier.await(); print("four")
       T2: barrier.await(); print("one"); barrier.await(); print("two"); barrier.await(); print("three"); barrier.await(); print("four")
     prints: one one two two three three four four
   - about: Three threads meet three times. Any of them may be slow in the second round.
+    promise: Reuse
     create: var barrier = new Barrier(3)
     pick: 3
     threads:
@@ -46,6 +65,10 @@ programs:
       B: pause(100000); print("B"); barrier.await(); print("on")
     prints: B on on
   - about: Five threads meet six times. Each one works at its own speed.
+    promise: Reuse
+    words:
+      one: a thread arrives for an odd round
+      two: a thread arrives for an even round
     large: true
     create: var barrier = new Barrier(5)
     threads:
@@ -57,6 +80,10 @@ programs:
     afterwards: print("done")
     prints: ((one ){5}(two ){5}){3}done
   - about: Four threads meet twenty times without a break.
+    promise: Reuse
+    words:
+      one: a thread passes an odd round
+      two: a thread passes an even round
     large: true
     create: var barrier = new Barrier(4)
     threads:
@@ -67,6 +94,10 @@ programs:
     afterwards: print("done")
     prints: ((one ){4}(two ){4}){10}done
   - about: Two threads meet 260 times.
+    promise: Reuse
+    words:
+      one: a thread passes an odd round
+      two: a thread passes an even round
     except: [java, go]
     large: true
     create: var barrier = new Barrier(2)
@@ -76,6 +107,10 @@ programs:
     afterwards: print("done")
     prints: (one one two two ){130}done
   - about: Two threads meet 1,100 times.
+    promise: Reuse
+    words:
+      one: a thread passes an odd round
+      two: a thread passes an even round
     except: [python]
     large: true
     create: var barrier = new Barrier(2)
@@ -85,6 +120,7 @@ programs:
     afterwards: print("done")
     prints: (one one two two ){550}done
   - about: There are two barriers. A waits at one while C and D meet twice at the other. B arrives last.
+    promise: No shared state
     large: true
     create: var barrier = new Barrier(2); var other = new Barrier(2)
     threads:
@@ -94,6 +130,7 @@ programs:
       D: pause(1); other.await(); other.await()
     prints: B on on
   - about: The barriers are for two and three threads. A and B meet at the first. Then they meet C at the second.
+    promise: No shared state
     large: true
     create: var barrier = new Barrier(2); var other = new Barrier(3)
     threads:

@@ -4,6 +4,17 @@ difficulty: medium
 topics: [condition-variables, locks]
 minutes: 25
 class: BoundedQueue
+promises:
+  race: Data races
+  hangs: Progress
+  early + take(: put waits while the queue is full, and take waits while it's empty.
+  early: Capacity
+  'wrong: put returns': Capacity
+  otherwise: Order
+words:
+  put: put returns
+  takes: C calls take
+  '.*': take returns $0
 programs:
   - about: P puts A and B. C1 and C2 take one item each.
     create: var queue = new BoundedQueue<String>(1)
@@ -30,6 +41,10 @@ programs:
       P2: queue.put("D")
       C: queue.take(); queue.take()
   - about: C1 waits and is interrupted. P puts A, and C2 takes it.
+    promise:
+      hangs: Interrupts
+      early: Interrupts | put waits while the queue is full, and take waits while it's empty.
+      is interrupted: Interrupts
     create: var queue = new BoundedQueue<String>(1)
     threads:
       C1: queue.take()
@@ -37,6 +52,10 @@ programs:
       P: queue.put("A")
       C2: queue.take()
   - about: One thread uses a queue that holds two items, and is interrupted when it waits.
+    promise:
+      hangs: Interrupts
+      early: Interrupts | put waits while the queue is full, and take waits while it's empty.
+      is interrupted: Interrupts
     create: var queue = new BoundedQueue<String>(2)
     threads:
       T: queue.put("A"); queue.put("B"); queue.put("C"); queue.take(); queue.take(); interrupt("T")
@@ -51,6 +70,7 @@ programs:
     threads:
       T: queue.take(); queue.take(); queue.put("F"); queue.put("G"); queue.put("H")
   - about: One thread uses two queues.
+    promise: No shared state
     large: true
     create: var queue = new BoundedQueue<String>(1); var other = new BoundedQueue<String>(2)
     threads:
@@ -82,12 +102,17 @@ programs:
       Put: queue.put("X")
       Take: queue.take()
   - about: The queue is full. P1 and P2 wait. C takes an item, and P1 is interrupted.
+    promise:
+      hangs: Interrupts
+      early: Interrupts | put waits while the queue is full, and take waits while it's empty.
+      is interrupted: Interrupts
     create: var queue = new BoundedQueue<String>(1); queue.put("A")
     threads:
       P1: queue.put("B")
       P2: queue.put("C")
       C: queue.take(); interrupt("P1"); queue.take()
   - about: C1 and C2 wait. P puts A and immediately interrupts C1.
+    promise: Interrupts
     large: true
     create: var queue = new BoundedQueue<String>(1)
     threads:
@@ -95,6 +120,7 @@ programs:
       C2: pause(1); queue.take()
       P: pause(2); queue.put("A"); interrupt("C1")
   - about: C1 and C2 wait. P interrupts C1 and immediately puts A.
+    promise: Interrupts
     large: true
     create: var queue = new BoundedQueue<String>(1)
     threads:

@@ -5,6 +5,21 @@ topics: [ordering, condition-variables]
 minutes: 25
 class: Water
 knownAs: {Water: H2O}
+promises:
+  race: Data races
+  hangs: Progress
+  'missing: a late atom': Waiting
+  'wrong: a late atom': An atom waits until its molecule is complete, and then it bonds. | Progress
+  'wrong: nothing': Waits until the molecule is complete, and calls bond once.
+  'missing: nothing': Waits until the molecule is complete, and calls bond once.
+  otherwise: Molecules
+words:
+  H: a hydrogen atom bonds
+  O: an oxygen atom bonds
+  'H[12]': '$0 bonds'
+  now: a late atom arrives
+  returns: a call returns
+  '[ab]': an atom of object $0 bonds
 programs:
   - about: Three atoms form one molecule.
     create: var water = new Water()
@@ -64,6 +79,8 @@ programs:
       H2: repeat(96, i -> pause(125)); print("now"); water.hydrogen(() -> print("H"))
     prints: now( H| O| returns){5}
   - about: Each atom has its own callback.
+    promise:
+      Wrong output: Waits until the molecule is complete, and calls bond once.
     large: true
     create: var water = new Water()
     threads:
@@ -100,6 +117,8 @@ programs:
       H6: pause(60); print("now"); water.hydrogen(() -> print("H"))
     prints: now (H H O|H O H|O H H) now (H H O|H O H|O H H) now (H H O|H O H|O H H)
   - about: H1 takes a while to bond, and the next three atoms are already waiting.
+    promise:
+      Wrong output: All three atoms of a molecule bond before the next molecule begins.
     large: true
     create: var water = new Water()
     threads:
@@ -111,6 +130,8 @@ programs:
       O2: pause(1); water.oxygen(() -> print("O"))
     prints: (H H O|H O H|O H H) (H H O|H O H|O H H)
   - about: H2 takes a while to bond, and the next three atoms are already waiting.
+    promise:
+      Wrong output: All three atoms of a molecule bond before the next molecule begins.
     large: true
     create: var water = new Water()
     threads:
@@ -122,6 +143,8 @@ programs:
       O2: pause(1); water.oxygen(() -> print("O"))
     prints: (H H O|H O H|O H H) (H H O|H O H|O H H)
   - about: O1 takes a while to bond, and the next three atoms are already waiting.
+    promise:
+      Wrong output: All three atoms of a molecule bond before the next molecule begins.
     large: true
     create: var water = new Water()
     threads:
@@ -164,12 +187,13 @@ programs:
       O: 'repeat(140, i -> { water.oxygen(() -> print("O")); done.arriveAndAwaitAdvance(); })'
     prints: ((H H O|H O H|O H H) ?){140}
   - about: Two atoms wait in object b while three others form a molecule in object a.
+    promise: No shared state
     large: true
     create: var a = new Water(); var b = new Water(); var done = new Phaser(3)
     threads:
-      O B: b.oxygen(() -> print("b"))
-      H B: b.hydrogen(() -> print("b"))
-      H1 A: pause(1); a.hydrogen(() -> print("a")); done.arriveAndAwaitAdvance()
-      H2 A: pause(1); a.hydrogen(() -> print("a")); done.arriveAndAwaitAdvance()
-      O A: pause(1); a.oxygen(() -> print("a")); done.arriveAndAwaitAdvance(); b.hydrogen(() -> print("b"))
+      Ob: b.oxygen(() -> print("b"))
+      Hb: b.hydrogen(() -> print("b"))
+      Ha1: pause(1); a.hydrogen(() -> print("a")); done.arriveAndAwaitAdvance()
+      Ha2: pause(1); a.hydrogen(() -> print("a")); done.arriveAndAwaitAdvance()
+      Oa: pause(1); a.oxygen(() -> print("a")); done.arriveAndAwaitAdvance(); b.hydrogen(() -> print("b"))
     prints: a a a b b b

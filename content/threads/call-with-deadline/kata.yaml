@@ -4,6 +4,32 @@ difficulty: hard
 topics: [cancellation, thread-pools]
 minutes: 25
 class: Deadline
+promises:
+  race: Data races
+  Goroutine leak: Leaks in Go
+  hangs: Deadline
+  'wrong: a late task': Cancellation
+  'wrong: the task that ignores': Deadline
+  'wrong: the clock + missing: a task is canceled': Deadline | Cancellation
+  'missing: a task is canceled + wrong: call gives up': Cancellation
+  'missing: call returns + wrong: call gives up': If a task finishes in time, return its result right away. | Many threads call the method at once. Their tasks don't wait for each other.
+  'missing: call returns + wrong: a task is canceled': If a task finishes in time, return its result right away.
+  'missing: call returns + wrong: the clock': If a task finishes in time, return its result right away.
+  'missing: call gives up + wrong: call returns': Cancellation | Deadline
+  'missing: call gives up': Deadline
+  'missing: a task is canceled': Cancellation
+  Missing await: If a task finishes in time, return its result right away.
+  'missing: call returns + wrong: call returns + never comes': Independence
+  'missing: the clock': If a task finishes in time, return its result right away. | Returns an empty Optional if it isn't there after millis.
+  otherwise: Independence | If a task finishes in time, return its result right away.
+words:
+  stopped: a task is canceled
+  finished: a late task runs to its end
+  ended: the task that ignores cancellation ends
+  later: the clock is checked
+  'Optional.empty|None|late': call gives up
+  'Optional\[(.*)\]': call returns "$1"
+  '.*': call returns "$0"
 programs:
   - about: T1's task takes 10 ms, but its deadline is 5 ms. T2's task takes 3 ms.
     except: [python, go]
@@ -31,7 +57,7 @@ programs:
     threads:
       T: 'print("" + deadline.call(slow, 5)); print("" + deadline.call(() -> { pause(3); return "fast"; }, 5))'
     prints: (stopped Optional.empty|Optional.empty stopped) Optional\[fast\]
-  - about: Five calls overlap, each with its own deadline. T2's and T4's tasks are late. T6 checks after 50 ms.
+  - about: Five calls overlap, each with its own deadline. Each task returns its own duration. T2's and T4's tasks are late. T6 checks after 50 ms.
     except: [python, go]
     large: true
     create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
@@ -61,6 +87,8 @@ programs:
       T3: pause(1560); print("later")
     prints: Optional\[1540\] (stopped Optional.empty|Optional.empty stopped) later
   - about: The deadline is 0 ms, and the task takes 100 ms. T2 checks after 5 ms.
+    promise:
+      'missing: call gives up': With a deadline of 0 ms, don't wait at all.
     except: [python, go]
     large: true
     create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
@@ -83,6 +111,7 @@ programs:
       T: print("" + deadline.call(stubborn, 5)); print("" + deadline.call(needs.apply(2100), 3000)); print("" + deadline.call(() -> "new", 5))
     prints: Optional.empty Optional\[2100\] Optional\[new\]
   - about: 300 tasks keep running past their deadlines. The next one doesn't wait for them.
+    promise: Many threads call the method at once. Their tasks don't wait for each other.
     except: [python, go]
     large: true
     create: 'var deadline = new Deadline(); var other = new Deadline(); IntFunction<Callable<String>> needs = millis -> () -> { try { Thread.sleep(millis); } catch (InterruptedException e) { print("stopped"); } return "" + millis; }; var slow = needs.apply(100); Callable<String> stubborn = () -> { pause(1000); Thread.interrupted(); pause(1000); return "old"; }'
@@ -90,6 +119,7 @@ programs:
       T: repeat(300, i -> deadline.call(stubborn, 1)); print("" + deadline.call(() -> "fast", 5))
     prints: Optional\[fast\]
   - about: A task calls the method again, and so on, until 70 calls wait at once.
+    promise: Many threads call the method at once. Their tasks don't wait for each other.
     except: [python, go]
     large: true
     create: 'var deadline = new Deadline(); var tasks = new ArrayList<Callable<String>>(); tasks.add(() -> { pause(2); return "A"; }); repeat(70, i -> tasks.add(() -> deadline.call(tasks.get(i), 5000).orElse("late")))'

@@ -4,6 +4,20 @@ difficulty: medium
 topics: [deadlock, locks]
 minutes: 20
 class: DiningTable
+promises:
+  race: Data races
+  hangs: Progress
+  'wrong: nothing': Waits until both forks of this philosopher are free, and calls eat once while they hold them.
+  'missing: nothing': Waits until both forks of this philosopher are free, and calls eat once while they hold them.
+  otherwise: Mutual exclusion
+words:
+  '(\d) starts': philosopher $1 starts eating
+  '(\d) ends': philosopher $1 finishes eating
+  starts: a philosopher starts eating
+  'ends|done|eats': a philosopher finishes eating
+  '\d': philosopher $0 finishes eating
+  eater: the philosopher who has the forks finishes eating
+  neighbor: the neighbor eats
 programs:
   - about: Two philosophers share both forks, and both eat.
     create: var table = new DiningTable(2)
@@ -17,6 +31,8 @@ programs:
       P1: 'table.dine(1, () -> { print("1 starts"); print("1 ends"); })'
       P2: 'table.dine(2, () -> { print("2 starts"); print("2 ends"); })'
   - about: Philosophers 0 and 2 aren't neighbors. They wait for each other while they eat.
+    promise:
+      hangs: Concurrency | Progress
     create: var table = new DiningTable(4); var both = new Phaser(2)
     threads:
       P0: 'table.dine(0, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
@@ -46,6 +62,8 @@ programs:
       Clock: repeat(96, i -> pause(125))
     prints: 2 1
   - about: Philosophers 1 and 3 wait for 0. Then they wait for each other while they eat.
+    promise:
+      hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(4); var left = new Phaser(2); var right = new Phaser(2); var both = new Phaser(2)
     threads:
@@ -54,6 +72,8 @@ programs:
       P3: 'right.arriveAndAwaitAdvance(); table.dine(3, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
     prints: 0 done done
   - about: Philosopher 0 eats, and 1 waits. Philosopher 3 sits next to neither, and eats at the same time as 0.
+    promise:
+      hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(5); var both = new Phaser(2)
     threads:
@@ -62,6 +82,8 @@ programs:
       P3: 'table.dine(3, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
     prints: done done done
   - about: Philosopher 0 eats, and 4 waits. Philosopher 2 sits next to neither, and eats at the same time as 0.
+    promise:
+      hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(5); var both = new Phaser(2)
     threads:
@@ -70,6 +92,8 @@ programs:
       P2: 'table.dine(2, () -> { both.arriveAndAwaitAdvance(); print("done"); })'
     prints: done done done
   - about: Philosophers 1 and 5 eat, and their four neighbors wait. When 5 is done, 4 and 6 eat at the same time as 1.
+    promise:
+      hangs: Concurrency | Progress
     large: true
     except: [java]
     create: var table = new DiningTable(9); var eating = new Phaser(3); var served = new Phaser(2); var all = new Phaser(3)
@@ -104,6 +128,8 @@ programs:
       Neighbor: 'repeat(67, i -> { eating.arriveAndAwaitAdvance(); table.dine((3 * i + 66) % 67, () -> print("neighbor")); })'
     prints: (eater neighbor ){66}eater neighbor
   - about: While philosopher 0 eats at a table of 300, everyone but their neighbors eats, too.
+    promise:
+      hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(300); var both = new Phaser(2)
     threads:
@@ -111,6 +137,8 @@ programs:
       Others: both.arriveAndAwaitAdvance(); repeat(297, i -> table.dine(i + 2, () -> print("eats"))); both.arriveAndAwaitAdvance()
     prints: (eats ){296}eats
   - about: At a table of four, philosophers 1 and 3 wait for each other while they eat.
+    promise:
+      hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(4); var all = new Phaser(2)
     threads:
@@ -118,6 +146,8 @@ programs:
       P3: 'table.dine(3, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
     prints: (done ?){2}
   - about: At a table of five, philosophers 1 and 4 wait for each other while they eat.
+    promise:
+      hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(5); var all = new Phaser(2)
     threads:
@@ -125,6 +155,8 @@ programs:
       P4: 'table.dine(4, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
     prints: (done ?){2}
   - about: At a table of six, philosophers 1, 3 and 5 wait for each other while they eat.
+    promise:
+      hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(6); var all = new Phaser(3)
     threads:
@@ -133,6 +165,8 @@ programs:
       P5: 'table.dine(5, () -> { all.arriveAndAwaitAdvance(); print("done"); })'
     prints: (done ?){3}
   - about: At a table of 34, all 17 even-numbered philosophers wait for each other while they eat.
+    promise:
+      hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(34); var all = new Phaser(17)
     threads:
@@ -163,6 +197,7 @@ programs:
       P1: 'repeat(150, i -> table.dine(1, () -> { print("starts"); pause(1); print("ends"); }))'
     prints: (starts ends ){299}starts ends
   - about: Philosophers at two tables wait for each other while they eat.
+    promise: No shared state
     large: true
     create: var a = new DiningTable(5); var b = new DiningTable(2); var all = new Phaser(3)
     threads:

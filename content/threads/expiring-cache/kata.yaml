@@ -4,6 +4,24 @@ difficulty: medium
 topics: [atomicity, caching]
 minutes: 20
 class: ExpiringCache
+promises:
+  race: Data races
+  hangs: Progress
+  takes up memory: get removes it, so that it doesn't take up memory.
+  instead of null: Expiry
+  instead of None: Expiry
+  instead of 0, false: Expiry
+  'missing: get finds nothing': Expiry
+  Missing await: Adds the value, or replaces the old one. | Returns the value, or null if there is none or it has expired.
+  returns null: Fresh values
+  returns None: Fresh values
+  returns 0, false: Fresh values
+  'wrong: get finds nothing': Fresh values
+  otherwise: Expiry | Fresh values | Adds the value, or replaces the old one.
+words:
+  forgotten: the cache lets go of the value
+  'null|None|0 false': get finds nothing
+  '(.*?)( true)?': get returns $1
 programs:
   - about: A has expired. T1 gets it while T2 puts a new value.
     create: var time = new AtomicLong(); var cache = new ExpiringCache<String, Integer>(1000, () -> time.get()); cache.put("A", 1); time.set(1000)
@@ -92,11 +110,13 @@ programs:
     threads:
       T: 'repeat(200, i -> { cache.put(1000 + i * i % 11, i % 3); time.addAndGet(i * i % 23); print("" + cache.get(1000 + i % 6)); })'
   - about: There are two caches.
+    promise: No shared state
     large: true
     create: var time = new AtomicLong(); var cache = new ExpiringCache<String, Integer>(1000, () -> time.get()); var other = new ExpiringCache<String, Integer>(300, () -> time.get())
     threads:
       T: cache.put("A", 1); other.get("A"); other.put("A", 2); cache.get("A"); time.set(300); other.get("A"); cache.get("A")
   - about: Only the supplied clock counts. It doesn't advance while T pauses.
+    promise: Read the time from the clock you're given.
     large: true
     create: var time = new AtomicLong(); var cache = new ExpiringCache<String, Integer>(1000, () -> time.get())
     threads:

@@ -4,6 +4,12 @@ difficulty: medium
 topics: [ordering, condition-variables]
 minutes: 20
 class: FizzBuzz
+promises:
+  race: Data races
+  hangs: Progress
+  'wrong: nothing': Counts from first to last, and includes both.
+  'missing: nothing': Counts from first to last, and includes both.
+  otherwise: Order
 programs:
   - about: Four threads count from 3 to 5.
     create: var game = new FizzBuzz(3, 5)
@@ -146,6 +152,7 @@ programs:
       Number: repeat(96, i -> pause(125)); game.number(n -> print("" + n))
     prints: 14 fizzbuzz
   - about: Number B waits for game b while four threads play game a.
+    promise: No shared state
     large: true
     create: var a = new FizzBuzz(3, 3); var b = new FizzBuzz(10, 11); var done = new Phaser(3)
     threads:

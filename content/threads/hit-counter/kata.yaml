@@ -4,6 +4,12 @@ difficulty: easy
 topics: [atomicity, visibility]
 minutes: 10
 class: HitCounter
+promises:
+  race: Data races
+  hangs: Progress
+  otherwise: Count
+words:
+  '.*': total returns $0
 programs:
   - about: Two threads count one hit each.
     create: var counter = new HitCounter()
@@ -12,6 +18,8 @@ programs:
       T2: counter.hit()
     afterwards: counter.total()
   - about: T1 counts two hits. T2 asks for the total twice.
+    promise:
+      Wrong result: Visibility | Count
     create: var counter = new HitCounter()
     threads:
       T1: counter.hit(); counter.hit()
@@ -46,6 +54,7 @@ programs:
     threads:
       T: counter.hit(); counter.total()
   - about: There are two counters.
+    promise: No shared state
     large: true
     create: var counter = new HitCounter(); var other = new HitCounter()
     threads:

@@ -4,14 +4,40 @@ difficulty: medium
 topics: [condition-variables, cancellation]
 minutes: 25
 class: JobQueue
+promises:
+  race: Data races
+  hangs + put(: 'Never waits: there''s room for any number of jobs.'
+  hangs: Progress
+  early: Waits while there is none. Returns null if the queue is closed and empty.
+  put( + returns: Adds a job and returns true, or returns false if the queue is closed.
+  take() returns null: No lost jobs
+  take() returns None: No lost jobs
+  false instead of: No lost jobs
+  instead of null: Returns null if the queue is closed and empty.
+  instead of None: Returns null if the queue is closed and empty.
+  'instead of "", false': Returns null if the queue is closed and empty.
+  'wrong: take returns no job': No lost jobs
+  otherwise: Order | No lost jobs
+words:
+  puts: P starts to put jobs
+  closes: P closes the queue
+  job: a consumer gets a job
+  ends: a consumer stops waiting
+  '(?i)true|false': put returns $0
+  'none': take returns no job
+  '.*': take returns $0
 programs:
   - about: P puts A and closes the queue. C1 and C2 take a job each.
+    promise:
+      hangs: Shutdown | Progress
     create: var queue = new JobQueue<String>()
     threads:
       C1: queue.take()
       C2: queue.take()
       P: queue.put("A"); queue.close()
   - about: P1 puts A while P2 closes the queue. C takes whatever is there.
+    promise:
+      hangs: Shutdown | Progress
     create: var queue = new JobQueue<String>()
     threads:
       P1: queue.put("A")
@@ -24,6 +50,8 @@ programs:
       C: queue.take()
     afterwards: queue.take(); queue.take(); queue.take()
   - about: C1 and C2 wait until P closes the queue.
+    promise:
+      hangs: Shutdown
     create: var queue = new JobQueue<String>()
     threads:
       C1: queue.take()
@@ -45,11 +73,16 @@ programs:
     threads:
       T: queue.put("A"); queue.put("A"); queue.put(""); queue.put(""); queue.take(); queue.take(); queue.take(); queue.close(); queue.take(); queue.take()
   - about: One thread uses two queues, and closes one.
+    promise: No shared state
     large: true
     create: var queue = new JobQueue<String>(); var other = new JobQueue<String>()
     threads:
       T: queue.put("A"); other.put("B"); other.close(); other.take(); other.take(); queue.put("C"); queue.take(); queue.take(); queue.take()
   - about: C1 waits and is interrupted. P puts A, and C2 takes it.
+    promise:
+      hangs: Interrupts in Java
+      early: Interrupts in Java | Waits while there is none.
+      is interrupted: Interrupts in Java
     except: [python]
     create: var queue = new JobQueue<String>()
     threads:
@@ -57,11 +90,17 @@ programs:
       P: interrupt("C1"); queue.put("A")
       C2: queue.take()
   - about: One thread uses the queue, and is interrupted when it waits.
+    promise:
+      hangs: Interrupts in Java
+      early: Interrupts in Java | Waits while there is none.
+      is interrupted: Interrupts in Java
     except: [python]
     create: var queue = new JobQueue<String>()
     threads:
       T: queue.put("A"); queue.put("B"); queue.take(); queue.take(); queue.take(); interrupt("T")
   - about: The queue is empty. Three threads put a job and take one, or close the queue.
+    promise:
+      hangs: Shutdown | Progress
     except: [python]
     create: var queue = new JobQueue<String>()
     pick: 3
@@ -78,6 +117,8 @@ programs:
       Close: queue.close()
     afterwards: queue.close(); queue.take(); queue.take(); queue.take(); queue.take()
   - about: The queue is closed and holds two jobs. Two threads use it.
+    promise:
+      hangs: Shutdown | Progress
     create: var queue = new JobQueue<String>(); queue.put("A"); queue.put("B"); queue.close()
     pick: 2
     threads:
@@ -86,12 +127,16 @@ programs:
       Close: queue.close()
     afterwards: queue.take(); queue.take()
   - about: The queue holds one job. Two threads make two calls each.
+    promise:
+      hangs: Shutdown | Progress
     create: var queue = new JobQueue<String>(); queue.put("A")
     pick: 2
     threads:
       Both: queue.put("B"); queue.take()
       Close: queue.close(); queue.take()
   - about: Three consumers wait. P puts two jobs and closes the queue.
+    promise:
+      hangs: Shutdown | Progress
     large: true
     create: var queue = new JobQueue<String>()
     threads:
@@ -100,6 +145,7 @@ programs:
       C3: queue.take()
       P: pause(1); queue.put("A"); queue.put("B"); queue.close()
   - about: C1 and C2 wait. P puts A and immediately interrupts C1.
+    promise: Interrupts in Java
     except: [python]
     large: true
     create: var queue = new JobQueue<String>()
@@ -125,6 +171,8 @@ programs:
       P: pause(1); print("puts"); repeat(5, i -> queue.put("A"))
     prints: puts job job job job job
   - about: Twenty consumers wait until P closes the queue.
+    promise:
+      hangs: Shutdown
     large: true
     create: var queue = new JobQueue<String>()
     threads:
@@ -151,6 +199,8 @@ programs:
       P: pause(1); print("closes"); queue.close()
     prints: closes( ends){20}
   - about: The queue is closed. One thread calls take 1,100 times.
+    promise:
+      hangs: Shutdown | Progress
     except: [python]
     large: true
     create: var queue = new JobQueue<String>(); queue.close()

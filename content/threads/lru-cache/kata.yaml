@@ -4,8 +4,26 @@ difficulty: medium
 topics: [atomicity, locks, caching]
 minutes: 25
 class: LruCache
+promises:
+  hangs: Progress
+  race: Data races
+  instead of null: Eviction | Capacity
+  instead of None: Eviction | Capacity
+  instead of 0, false: Eviction | Capacity
+  returns null: Eviction
+  returns None: Eviction
+  returns 0, false: Eviction
+  get finds nothing: Eviction
+  otherwise: Eviction | Adds the value, or replaces the old one.
+words:
+  'null|None|0 false': get finds nothing
+  '(.*?)( true)?': get returns $1
 programs:
   - about: The cache is full. T1 adds C and T2 adds D.
+    promise:
+      instead of null: Capacity | Eviction
+      instead of None: Capacity | Eviction
+      instead of 0, false: Capacity | Eviction
     create: var cache = new LruCache<String, Integer>(2); cache.put("A", 1); cache.put("B", 2)
     threads:
       T1: cache.put("C", 3)
@@ -57,6 +75,10 @@ programs:
       Add C: cache.put("C", 3); cache.get("A")
     afterwards: cache.get("A"); cache.get("B"); cache.get("C")
   - about: The capacity is 1, and the cache is empty. Two threads use it at the same time.
+    promise:
+      instead of null: Capacity | Eviction
+      instead of None: Capacity | Eviction
+      instead of 0, false: Capacity | Eviction
     create: var cache = new LruCache<String, Integer>(1)
     pick: 2
     threads:
@@ -94,6 +116,7 @@ programs:
       T: repeat(1100, i -> cache.get("A")); cache.get("B"); cache.put("C", 3); print("" + cache.get("A")); print("" + cache.get("B"))
     prints: (null|None) 2
   - about: There are two caches.
+    promise: No shared state
     large: true
     create: var cache = new LruCache<String, Integer>(2); cache.put("A", 1); cache.put("B", 2); var other = new LruCache<String, Integer>(1)
     threads:

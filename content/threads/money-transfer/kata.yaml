@@ -4,6 +4,15 @@ difficulty: medium
 topics: [deadlock, locks]
 minutes: 15
 class: Bank
+promises:
+  race: Data races
+  hangs: Progress
+  returns false: Results
+  T2's bank.balance(: Once a thread sees that the money has left one account, it's in the other.
+  transfer(0, 0, + returns true: A transfer to the same account changes nothing, but still fails if the balance is too low.
+  transfer(1, 1, + returns true: A transfer to the same account changes nothing, but still fails if the balance is too low.
+  transfer(2, 2, + returns true: A transfer to the same account changes nothing, but still fails if the balance is too low.
+  otherwise: Consistency
 programs:
   - about: T1 moves 10 from account 0 to account 1. T2 moves 20 back.
     create: var bank = new Bank(2, 100)

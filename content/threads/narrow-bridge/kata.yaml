@@ -4,15 +4,34 @@ difficulty: hard
 topics: [starvation, condition-variables]
 minutes: 25
 class: Bridge
+promises:
+  race: Data races
+  hangs: Progress
+  'wrong: nothing': Progress
+  otherwise: Fairness
+words:
+  'E (starts|on)': an eastbound car enters the bridge
+  'W (starts|on)': a westbound car enters the bridge
+  'E (ends|off)': an eastbound car leaves the bridge
+  'W (ends|off)': a westbound car leaves the bridge
+  E: an eastbound car finishes crossing
+  W: a westbound car finishes crossing
+  '[EW]\d': '$0 finishes crossing'
 programs:
   - about: E1 drives for 3 ms. W wants to cross the other way after 1 ms, and E2 wants to follow E1 after 2 ms.
+    promise:
+      'missing: E1 + wrong: W': Safety
+      'missing: E1 + wrong: a westbound': Safety
     create: var bridge = new Bridge()
     threads:
       E1: 'bridge.eastbound(() -> { pause(3); print("E1"); })'
       W: pause(1); bridge.westbound(() -> print("W"))
       E2: pause(2); bridge.eastbound(() -> print("E2"))
     prints: E1 W E2
-  - about: The same in the other direction.
+  - about: W1 drives for 3 ms. E wants to cross the other way after 1 ms, and W2 wants to follow W1 after 2 ms.
+    promise:
+      'missing: W1 + wrong: E': Safety
+      'missing: W1 + wrong: an eastbound': Safety
     create: var bridge = new Bridge()
     threads:
       W1: 'bridge.westbound(() -> { pause(3); print("W1"); })'
@@ -20,18 +39,24 @@ programs:
       W2: pause(2); bridge.westbound(() -> print("W2"))
     prints: W1 E W2
   - about: E1 drives for 2 ms. E2 follows after 1 ms, and nobody comes from the other side.
+    promise:
+      Wrong output: Traffic
     create: var bridge = new Bridge()
     threads:
       E1: 'bridge.eastbound(() -> { pause(2); print("E1"); })'
       E2: pause(1); bridge.eastbound(() -> print("E2"))
     prints: E2 E1
   - about: Two cars arrive from opposite sides at the same time.
+    promise:
+      Wrong output: Safety
     create: var bridge = new Bridge()
     threads:
       E: 'bridge.eastbound(() -> { print("E starts"); print("E ends"); })'
       W: 'bridge.westbound(() -> { print("W starts"); print("W ends"); })'
     prints: E starts E ends W starts W ends|W starts W ends E starts E ends
   - about: E drives for 2 ms. Two cars wait on the other side. Then they drive at the same time.
+    promise:
+      hangs: Traffic | Progress
     create: var bridge = new Bridge(); var both = new Phaser(2)
     threads:
       E: 'bridge.eastbound(() -> { pause(2); print("E"); })'
@@ -39,6 +64,8 @@ programs:
       W2: 'pause(1); bridge.westbound(() -> { both.arriveAndAwaitAdvance(); print("W"); })'
     prints: E W W
   - about: Three cars arrive at the same time.
+    promise:
+      Wrong output: Safety
     create: var bridge = new Bridge()
     pick: 3
     threads:
@@ -46,6 +73,9 @@ programs:
       West: 'bridge.westbound(() -> { print("W on"); print("W off"); })'
     prints: (E on (E on (E on E off )*E off )*E off ?|W on (W on (W on W off )*W off )*W off ?)+
   - about: E1 drives for 4 ms. W1, E2 and W2 arrive in that order.
+    promise:
+      'missing: E1 + wrong: W': Safety
+      'missing: E1 + wrong: a westbound': Safety
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -55,6 +85,9 @@ programs:
       W1: pause(1); bridge.westbound(() -> print("W1"))
     prints: E1 W1 E2 W2
   - about: E1 drives for 10 ms. Seven cars arrive from alternating sides.
+    promise:
+      'missing: E1 + wrong: W': Safety
+      'missing: E1 + wrong: a westbound': Safety
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -75,6 +108,9 @@ programs:
       W: 'pause(1); repeat(150, i -> bridge.westbound(() -> { pause(2); print("W"); }))'
     prints: (E W ){149}E W
   - about: W waits for E1, and E2 waits behind W. W crosses, and gets right back in line.
+    promise:
+      'missing: E1 + wrong: W': Safety
+      'missing: E1 + wrong: a westbound': Safety
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -83,6 +119,8 @@ programs:
       E2: pause(2); bridge.eastbound(() -> print("E2"))
     prints: E1 W E2 W
   - about: Three cars are on the bridge, and E2 is the slowest. W waits for all of them.
+    promise:
+      Wrong output: Safety
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -92,6 +130,8 @@ programs:
       W: pause(3); bridge.westbound(() -> print("W"))
     prints: E E E W
   - about: W1 waits for E, and then drives. W2 arrives later, and follows W1 onto the bridge.
+    promise:
+      hangs: Traffic | Progress
     large: true
     create: var bridge = new Bridge(); var both = new Phaser(2)
     threads:
@@ -100,6 +140,9 @@ programs:
       W2: 'pause(4); bridge.westbound(() -> { both.arriveAndAwaitAdvance(); print("W"); })'
     prints: E W W
   - about: W1 drives for 10 ms. Seven cars arrive from alternating sides.
+    promise:
+      'missing: W1 + wrong: E': Safety
+      'missing: W1 + wrong: an eastbound': Safety
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -120,6 +163,9 @@ programs:
       E: 'pause(1); repeat(3, i -> bridge.eastbound(() -> { pause(2); print("E"); }))'
     prints: (W E ){2}W E
   - about: E waits for W1, and W2 waits behind E. E crosses, and gets right back in line.
+    promise:
+      'missing: W1 + wrong: E': Safety
+      'missing: W1 + wrong: an eastbound': Safety
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -128,6 +174,8 @@ programs:
       W2: pause(2); bridge.westbound(() -> print("W2"))
     prints: W1 E W2 E
   - about: Three cars are on the bridge, and W2 is the slowest. E waits for all of them.
+    promise:
+      Wrong output: Safety
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -137,6 +185,8 @@ programs:
       E: pause(3); bridge.eastbound(() -> print("E"))
     prints: W W W E
   - about: E1 waits for W, and then drives. E2 arrives later, and follows E1 onto the bridge.
+    promise:
+      hangs: Traffic | Progress
     large: true
     create: var bridge = new Bridge(); var both = new Phaser(2)
     threads:
@@ -145,6 +195,8 @@ programs:
       E2: 'pause(4); bridge.eastbound(() -> { both.arriveAndAwaitAdvance(); print("E"); })'
     prints: W E E
   - about: E1 drives for 10 ms. Three cars line up going west, then two going east, then one going west.
+    promise:
+      hangs: Traffic | Progress
     large: true
     create: var bridge = new Bridge(); var west = new Phaser(3); var east = new Phaser(2)
     threads:
@@ -157,6 +209,10 @@ programs:
       W4: pause(6); bridge.westbound(() -> print("W"))
     prints: E W W W E E W
   - about: E2 waits behind W1. W2 arrives while W1 is on the bridge, and has to wait behind E2.
+    promise:
+      'missing: W1 + wrong: E2': Safety | Fairness
+      'missing: E1 + wrong: W': Safety
+      'missing: E1 + wrong: a westbound': Safety
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -166,6 +222,8 @@ programs:
       W2: pause(15); bridge.westbound(() -> print("W2"))
     prints: E1 W1 E2 W2
   - about: 18 cars are on the bridge at the same time. Then they all come back.
+    promise:
+      hangs: Traffic | Progress
     large: true
     create: var bridge = new Bridge(); var all = new Phaser(18)
     threads:
@@ -189,6 +247,9 @@ programs:
       C18: 'bridge.eastbound(() -> { all.arriveAndAwaitAdvance(); print("E"); }); bridge.westbound(() -> { all.arriveAndAwaitAdvance(); print("W"); })'
     prints: (E ){18}(W ){17}W
   - about: E1 drives for 12 seconds. W and E2 have to wait.
+    promise:
+      'missing: E1 + wrong: W': Safety
+      'missing: E1 + wrong: a westbound': Safety
     large: true
     create: var bridge = new Bridge()
     threads:
@@ -198,6 +259,7 @@ programs:
       Clock: repeat(96, i -> pause(125))
     prints: E1 W E2
   - about: E drives on bridge a, and W1 waits there. W2 crosses bridge b in the meantime.
+    promise: No shared state
     large: true
     create: var a = new Bridge(); var b = new Bridge(); var both = new Phaser(2)
     threads:

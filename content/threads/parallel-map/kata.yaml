@@ -4,6 +4,22 @@ difficulty: medium
 topics: [thread-pools, ordering]
 minutes: 20
 class: ParallelMap
+promises:
+  crashes: It waits for all of them, and returns the results in the order of the items.
+  race: Data races
+  Goroutine leak: Leaks in Go
+  hangs: Parallelism | It waits for all of them, and returns the results in the order of the items.
+  'returns []': Completeness
+  'null': Completeness
+  'None': Completeness
+  Missing await: Completeness
+  otherwise: Order | Completeness
+words:
+  work: work is called
+  thrown: apply throws
+  '(?i)true': apply returns all results in order
+  '(?i)false': apply returns the wrong list
+  '.*': apply returns $0
 programs:
   - about: The first item takes longer than the second. T2 maps another list at the same time.
     except: [go]
@@ -18,6 +34,7 @@ programs:
       T: 'print("" + map.apply(List.of(3, 1, 2), n -> { pause(1); return n * 10; }))'
     prints: \[30, 10, 20\]
   - about: One thread maps an empty list, equal items, and the same items with a different function.
+    promise: The list may be empty, and may contain duplicates.
     except: [go]
     large: true
     create: var map = new ParallelMap()
@@ -32,6 +49,8 @@ programs:
       T: 'print("" + map.apply(List.of(9, 30, 2, 12, 5, 11, 1, 8, 4, 10, 7, 3, 6), n -> { pause(n); return n * 10; }))'
     prints: \[90, 300, 20, 120, 50, 110, 10, 80, 40, 100, 70, 30, 60\]
   - about: Three calls overlap. Each one returns when its own work is done.
+    promise:
+      comes later: Parallelism
     except: [go]
     large: true
     create: var map = new ParallelMap()
@@ -48,6 +67,8 @@ programs:
       T: 'print("" + map.apply(List.of(1, 610000, 2), n -> { pause(n); return n * 10; }))'
     prints: \[10, 6100000, 20\]
   - about: The same item occurs three times, and the three wait for each other. The work runs once for each.
+    promise:
+      Wrong output: Call work once for each element, and don't change the list.
     except: [go]
     large: true
     create: var map = new ParallelMap(); var all = new Phaser(3)
@@ -62,6 +83,10 @@ programs:
       T: 'print("" + items.equals(map.apply(items, n -> { all.arriveAndAwaitAdvance(); return n; })))'
     prints: true
   - about: One thread maps the same list twice. The list and the first result stay as they were.
+    promise:
+      Wrong output: Call work once for each element, and don't change the list.
+    words:
+      '.*': the list and the two results are $0
     except: [python, go]
     large: true
     create: var map = new ParallelMap(); var items = new ArrayList<>(List.of(3, 1, 2)); var results = new ArrayList<List<Integer>>()
@@ -83,6 +108,7 @@ programs:
       T: repeat(140, i -> map.apply(List.of(1, 2), n -> n)); print("" + map.apply(List.of(1, 2), n -> n * 10))
     prints: \[10, 20\]
   - about: T1 is interrupted while it waits. It may throw, but it must not return an incomplete list.
+    promise: Completeness
     except: [python, go]
     large: true
     create: 'var map = new ParallelMap(); Callable<String> whole = () -> { try { return "" + map.apply(List.of(10, 20), n -> { pause(n); return n; }); } catch (Exception e) { return "thrown"; } }'

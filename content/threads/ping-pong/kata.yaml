@@ -5,6 +5,12 @@ topics: [ordering, condition-variables]
 minutes: 15
 class: PingPong
 knownAs: {PingPong: FooBar, ping: foo, pong: bar}
+promises:
+  race: Data races
+  hangs: Progress
+  'wrong: nothing': Progress
+  'missing: nothing': Calls print once per round.
+  otherwise: Order
 programs:
   - about: Two threads print two rounds.
     create: var game = new PingPong(2)
@@ -25,6 +31,7 @@ programs:
       B: game.pong(() -> print("pong"))
     prints: ping pong ping pong ping pong
   - about: There are no rounds, so both threads finish without printing anything.
+    promise: The number of rounds can be 0.
     large: true
     create: var game = new PingPong(0)
     threads:
@@ -68,6 +75,7 @@ programs:
       B: 'game.pong(() -> { pause(30); print("pong"); })'
     prints: (ping pong ){4}ping pong
   - about: B waits for the second game while A and C play the first. Then C plays with B.
+    promise: No shared state
     large: true
     create: var one = new PingPong(1); var two = new PingPong(2)
     threads:

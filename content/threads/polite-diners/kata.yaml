@@ -4,6 +4,18 @@ difficulty: medium
 topics: [livelock, locks]
 minutes: 15
 class: SharedSpoon
+promises:
+  race: Data races
+  hangs: Progress
+  'wrong: nothing': Progress
+  'missing: nothing': Calls meal once while the diner has the spoon.
+  otherwise: Mutual exclusion
+words:
+  '(\d) starts': diner $1 starts eating
+  '(\d) ends': diner $1 finishes eating
+  starts: a diner starts eating
+  'ends|done': a diner finishes eating
+  '\d': diner $0 finishes eating
 programs:
   - about: Both diners are hungry.
     create: var spoon = new SharedSpoon()
@@ -11,6 +23,8 @@ programs:
       D0: 'spoon.eat(0, () -> { print("0 starts"); print("0 ends"); })'
       D1: 'spoon.eat(1, () -> { print("1 starts"); print("1 ends"); })'
   - about: Diner 0 eats three times, and diner 1 once.
+    promise:
+      Endless: Independence | Progress
     create: var spoon = new SharedSpoon()
     threads:
       D0: spoon.eat(0, () -> print("0")); spoon.eat(0, () -> print("0")); spoon.eat(0, () -> print("0"))
@@ -58,6 +72,8 @@ programs:
       D1: 'repeat(150, i -> spoon.eat(1, () -> { print("starts"); pause(1); print("ends"); }))'
     prints: (starts ends ){299}starts ends
   - about: Diner 1 eats 300 times alone. Then diner 0 does the same.
+    promise:
+      Endless: Independence | Progress
     large: true
     create: var spoon = new SharedSpoon(); var done = new Phaser(2)
     threads:
@@ -65,6 +81,7 @@ programs:
       D0: done.arriveAndAwaitAdvance(); repeat(300, i -> spoon.eat(0, () -> print("0")))
     prints: (1 ){300}(0 ){299}0
   - about: Three diners with a spoon each wait for each other while they eat.
+    promise: No shared state
     large: true
     create: var a = new SharedSpoon(); var b = new SharedSpoon(); var c = new SharedSpoon(); var all = new Phaser(3)
     threads:

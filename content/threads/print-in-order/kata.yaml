@@ -5,6 +5,11 @@ topics: [ordering, visibility]
 minutes: 10
 class: Steps
 knownAs: {Steps: Foo}
+promises:
+  race: Data races
+  hangs: Progress
+  'wrong: nothing': Progress
+  otherwise: Order
 programs:
   - about: Three threads call one method each, in any order.
     create: var steps = new Steps()
@@ -30,6 +35,7 @@ programs:
       T3: steps.third(() -> print("third"))
     prints: first second third
   - about: B2 waits for object b while three threads use object a.
+    promise: No shared state
     large: true
     create: var a = new Steps(); var b = new Steps()
     threads:

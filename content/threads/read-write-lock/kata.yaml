@@ -4,6 +4,16 @@ difficulty: hard
 topics: [condition-variables, locks]
 minutes: 30
 class: SharedLock
+promises:
+  race: Data races
+  hangs: Progress
+  crashes: Writers | Progress
+  otherwise: Writers
+words:
+  'reads|read': a reader is reading
+  write: a writer starts writing
+  written: the writer finishes
+  done: all threads finish
 programs:
   - about: W writes and R reads.
     create: var lock = new SharedLock()
@@ -22,6 +32,8 @@ programs:
       R2: lock.lockRead(); lock.unlockRead()
       W: lock.lockWrite(); lock.unlockWrite()
   - about: W writes for 2 ms. Two readers arrive after 1 ms. Then both read, and neither stops.
+    promise:
+      hangs: Readers | Progress
     create: var lock = new SharedLock()
     threads:
       W: lock.lockWrite(); pause(2); print("written"); lock.unlockWrite()
@@ -102,6 +114,8 @@ programs:
       W2: 'repeat(8, i -> { lock.lockWrite(); print("write"); pause(5); print("written"); lock.unlockWrite(); pause(11); })'
     prints: (read ?|write written ?)+
   - about: Five readers wait for W. Then all of them read at the same time.
+    promise:
+      hangs: Readers | Progress
     large: true
     create: var lock = new SharedLock(); var all = new Phaser(5)
     threads:
@@ -134,6 +148,7 @@ programs:
       T: 'repeat(150, i -> { lock.lockRead(); lock.unlockRead(); lock.lockWrite(); lock.unlockWrite(); }); print("done")'
     prints: done
   - about: There are two locks. T1 holds one of them until T2 has used the other.
+    promise: No shared state
     large: true
     create: var lock = new SharedLock(); var other = new SharedLock(); var all = new Phaser(2)
     threads:
@@ -142,6 +157,7 @@ programs:
     afterwards: print("done")
     prints: done
   - about: W is interrupted while it waits for R1. R2 wants to read, too.
+    promise: Interrupts in Java
     except: [python]
     large: true
     create: var lock = new SharedLock()
@@ -151,6 +167,7 @@ programs:
       R2: pause(2); lock.lockRead(); lock.unlockRead()
     afterwards: lock.lockRead(); lock.unlockRead(); lock.lockWrite(); lock.unlockWrite()
   - about: R is interrupted while it waits for W1. W2 wants to write, too.
+    promise: Interrupts in Java
     except: [python]
     large: true
     create: var lock = new SharedLock()
@@ -160,6 +177,7 @@ programs:
       W2: pause(2); lock.lockWrite(); lock.unlockWrite()
     afterwards: lock.lockRead(); lock.unlockRead(); lock.lockWrite(); lock.unlockWrite()
   - about: W2 is interrupted while it waits for W1. R wants to read, and has to wait for W1, too.
+    promise: Interrupts in Java
     except: [python]
     large: true
     create: var lock = new SharedLock()
@@ -169,6 +187,8 @@ programs:
       R: pause(2); lock.lockRead(); lock.unlockRead()
     afterwards: lock.lockWrite(); lock.unlockWrite()
   - about: 130 threads read at the same time. Then T writes.
+    promise:
+      hangs: Readers | Progress
     except: [python, go]
     large: true
     create: 'var lock = new SharedLock(); var all = new Phaser(131); Callable<Object> read = () -> { lock.lockRead(); all.arriveAndAwaitAdvance(); lock.unlockRead(); return null; }'

@@ -4,6 +4,13 @@ difficulty: easy
 topics: [atomicity, visibility]
 minutes: 10
 class: Average
+promises:
+  race: Data races
+  hangs: Progress
+  Lost update: Completeness | Consistency
+  otherwise: Consistency
+words:
+  '.*': get returns $0
 programs:
   - about: T1 adds 4 and 8. T2 asks for the average.
     create: var average = new Average()
@@ -11,12 +18,16 @@ programs:
       T1: average.add(4); average.add(8)
       T2: average.get()
   - about: Two threads add a number each.
+    promise:
+      returns: Completeness | Consistency
     create: var average = new Average()
     threads:
       T1: average.add(4)
       T2: average.add(8)
     afterwards: average.get()
   - about: Three threads add a number each.
+    promise:
+      returns: Completeness | Consistency
     create: var average = new Average()
     threads:
       T1: average.add(6)
@@ -46,26 +57,32 @@ programs:
       Get: average.get(); average.get()
     afterwards: average.get()
   - about: One thread adds small numbers, including 0 and a duplicate.
+    promise: Returns the average of all response times, or 0 if there are none.
     large: true
     create: var average = new Average()
     threads:
       T: average.get(); average.add(0); average.get(); average.add(3); average.get(); average.add(3); average.get(); average.add(1); average.get(); average.get()
-  - about: The response times add up to more than 32 bits can hold.
+  - about: The response times are close to an hour.
+    promise: Returns the average of all response times, or 0 if there are none.
     large: true
     create: var average = new Average()
     threads:
-      T: average.add(2147483647); average.get(); average.add(2147483645); average.get(); average.add(2147483643); average.get(); average.add(1); average.get()
+      T: average.add(3600000); average.get(); average.add(3599999); average.get(); average.add(3599997); average.get(); average.add(1); average.get()
   - about: There are two averages.
+    promise: No shared state
     large: true
     create: var average = new Average(); var other = new Average()
     threads:
       T: average.add(4); other.get(); other.add(8); average.get(); other.get()
   - about: Ten seconds pass between two response times.
+    promise: Returns the average of all response times, or 0 if there are none.
     large: true
     create: var average = new Average()
     threads:
       T: average.add(4); average.get(); pause(10000); average.get(); average.add(8); average.get()
   - about: One thread adds 1,000, followed by 1,099 ones.
+    promise:
+      returns: Completeness | Consistency
     except: [go]
     large: true
     create: var average = new Average()
@@ -73,6 +90,8 @@ programs:
       T: average.add(1000); repeat(1099, i -> average.add(1)); print("" + average.get())
     prints: 1\.90818181\d*
   - about: Twenty threads add a number each.
+    promise:
+      returns: Completeness | Consistency
     except: [go]
     large: true
     create: var average = new Average()
@@ -99,10 +118,11 @@ programs:
       T20: average.add(2)
     afterwards: print("" + average.get())
     prints: (6(\.0|\.00000\d*)?|5\.99999\d*)
-  - about: One thread adds 0, and then 1,100 large numbers.
+  - about: One thread adds 0, and then 1,200 response times of an hour. Their sum needs more than 32 bits.
+    promise: Returns the average of all response times, or 0 if there are none.
     except: [python, go]
     large: true
     create: var average = new Average()
     threads:
-      T: average.add(0); repeat(1100, i -> average.add(2000000000)); print("" + average.get())
-    prints: 1\.9981834\d*E9
+      T: average.add(0); repeat(1200, i -> average.add(3600000)); print("" + average.get())
+    prints: 3597002\.4979\d*

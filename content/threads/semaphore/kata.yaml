@@ -4,6 +4,17 @@ difficulty: easy
 topics: [condition-variables, locks]
 minutes: 15
 class: Permits
+promises:
+  race: Data races
+  hangs + tryAcquire(: Takes a permit and returns true, or returns false if there is none. Never waits for one.
+  hangs: Progress
+  returns false: Takes a permit and returns true, or returns false if there is none.
+  otherwise: Limit
+words:
+  'acquired|in': a thread gets a permit
+  out: a thread gives its permit back
+  releases: permits are released
+  '.*': tryAcquire returns $0
 programs:
   - about: There's one permit. Both threads need it.
     create: var permits = new Permits(1)
@@ -41,6 +52,7 @@ programs:
     threads:
       T: permits.tryAcquire(); permits.release(); permits.release(); permits.release(); permits.acquire(); permits.tryAcquire(); permits.tryAcquire(); permits.tryAcquire(); permits.release(); permits.acquire(); permits.acquire()
   - about: One thread uses two semaphores.
+    promise: No shared state
     large: true
     create: var permits = new Permits(1); var other = new Permits(0)
     threads:
@@ -77,18 +89,21 @@ programs:
       Release: permits.release(); permits.tryAcquire()
     afterwards: permits.tryAcquire(); permits.tryAcquire()
   - about: T1 waits and is interrupted. Then T2 releases a permit and tries to take two.
+    promise: Interrupts
     large: true
     create: var permits = new Permits(0)
     threads:
       T1: permits.acquire()
       T2: pause(1); interrupt("T1"); pause(1); permits.release(); permits.tryAcquire(); permits.tryAcquire()
   - about: T1 waits and is interrupted. Then T2 releases a permit and acquires it.
+    promise: Interrupts
     large: true
     create: var permits = new Permits(0)
     threads:
       T1: permits.acquire()
       T2: pause(1); interrupt("T1"); pause(1); permits.release(); permits.acquire()
   - about: T1 and T2 wait. T3 releases a permit and immediately interrupts T1.
+    promise: Interrupts
     large: true
     create: var permits = new Permits(0)
     threads:
@@ -96,6 +111,7 @@ programs:
       T2: pause(1); permits.acquire()
       T3: pause(2); permits.release(); interrupt("T1")
   - about: T1 and T2 wait. T3 interrupts T1 and immediately releases a permit.
+    promise: Interrupts
     large: true
     create: var permits = new Permits(0)
     threads:
@@ -152,6 +168,7 @@ programs:
       T4: 'repeat(5, i -> { permits.acquire(); print("in"); pause(1); print("out"); permits.release(); })'
     prints: (in out ){19}in out
   - about: One thread releases 1,100 permits and takes one.
+    promise: The number of permits has no upper limit.
     large: true
     create: var permits = new Permits(0)
     threads:
@@ -164,6 +181,7 @@ programs:
       T: repeat(150, i -> permits.release()); repeat(150, i -> permits.acquire()); repeat(150, i -> permits.tryAcquire()); print("" + permits.tryAcquire()); permits.release(); print("" + permits.tryAcquire()); print("" + permits.tryAcquire())
     prints: (?i:false true false)
   - about: There are 65,536 permits.
+    promise: The number of permits has no upper limit.
     except: [python]
     large: true
     create: var permits = new Permits(65536)

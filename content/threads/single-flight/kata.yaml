@@ -4,8 +4,24 @@ difficulty: hard
 topics: [atomicity, caching]
 minutes: 30
 class: SingleFlight
+promises:
+  race: Data races
+  Goroutine leak: Progress
+  hangs: Progress
+  'missing: get fails': If the load fails, everyone who waits for it gets an exception.
+  'wrong: get fails': Failures
+  'missing: a load runs': 'This isn''t a cache: once the load is done, the next call loads the value again.'
+  'wrong: get returns + missing: get returns + never comes': Returns what load returns, even null. If another thread is loading the key already, waits for its value instead.
+  otherwise: One load
+words:
+  load: a load runs
+  begin: a load starts
+  end: a load ends
+  failed: get fails
+  later: the clock is checked
+  '.*': get returns "$0"
 programs:
-  - about: T1 and T2 ask for the same key, and one of them loads it. Then both ask again, so one of them loads it again.
+  - about: T1 and T2 ask for the same key. One of them loads it, and both get that value. Then both ask again, and share a second load.
     except: [python, go]
     create: 'var flight = new SingleFlight<String, String>(); Supplier<String> load = () -> { pause(10); print("load"); return "A"; }'
     threads:
@@ -13,6 +29,7 @@ programs:
       T2: print(flight.get("key", load)); print(flight.get("key", load))
     prints: load A A load A A
   - about: T1 and T2 load different keys for 10 ms, at the same time. T3 checks after 15 ms.
+    promise: Other keys
     except: [python, go]
     create: 'var flight = new SingleFlight<String, String>(); Supplier<String> load = () -> { pause(10); print("load"); return "A"; }'
     threads:
@@ -21,6 +38,11 @@ programs:
       T3: pause(15); print("later")
     prints: load load later
   - about: The load fails for T1 and T2. T3 arrives later and tries again.
+    promise:
+      hangs: Failures
+      crashes: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     except: [python, go]
     create: 'var flight = new SingleFlight<String, String>(); Runnable failing = () -> { try { flight.get("key", () -> { pause(10); throw new IllegalStateException(); }); } catch (Exception e) { print("failed"); } }'
     threads:
@@ -29,11 +51,17 @@ programs:
       T3: pause(20); print(flight.get("key", () -> "B"))
     prints: failed failed B
   - about: One thread asks for two keys, and some loads fail.
+    promise: 'This isn''t a cache: once the load is done, the next call loads the value again.'
     except: [python, go]
     create: 'var flight = new SingleFlight<String, String>(); Supplier<String> wrong = () -> { throw new IllegalStateException(); }; Supplier<String> overflowing = () -> { throw new StackOverflowError(); }'
     threads:
       T: flight.get("A", () -> "1"); flight.get("A", () -> "2"); flight.get("B", () -> "3"); flight.get("A", wrong); flight.get("A", overflowing)
   - about: The load throws an Error for T1 and T2. T3 arrives later and tries again.
+    promise:
+      hangs: Failures
+      crashes: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     except: [python, go]
     create: 'var flight = new SingleFlight<String, String>(); Runnable failing = () -> { try { flight.get("key", () -> { pause(10); throw new StackOverflowError(); }); } catch (Throwable e) { print("failed"); } }'
     threads:
@@ -42,6 +70,11 @@ programs:
       T3: pause(20); print(flight.get("key", () -> "B"))
     prints: failed failed B
   - about: The load fails for T1 and T2, although T2's own load would work. Both retry immediately.
+    promise:
+      hangs: Failures
+      crashes: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     except: [python, go]
     create: 'var flight = new SingleFlight<Object, Object>(); var other = new SingleFlight<Object, Object>(); BiFunction<Integer, Object, Supplier<Object>> load = (millis, value) -> () -> { pause(millis); print("load"); return value; }; Supplier<Object> failing = () -> { pause(10); throw new IllegalStateException(); }; BiConsumer<Object, Supplier<Object>> ask = (key, how) -> { try { print("" + flight.get(key, how)); } catch (Exception e) { print("failed"); } }'
     threads:
@@ -105,6 +138,7 @@ programs:
       T4: ask.accept("key", load.apply(100, "A")); pause(200); ask.accept("key", failing); pause(200); ask.accept("key", load.apply(100, "B"))
     prints: 'load( A){4}( failed){4} load( B){4}'
   - about: Four different keys look alike, or have the same hash code. T5's key equals T1's, but is a different object.
+    promise: Other keys
     except: [python, go]
     large: true
     create: 'var flight = new SingleFlight<Object, Object>(); var other = new SingleFlight<Object, Object>(); BiFunction<Integer, Object, Supplier<Object>> load = (millis, value) -> () -> { pause(millis); print("load"); return value; }; Supplier<Object> failing = () -> { pause(10); throw new IllegalStateException(); }; BiConsumer<Object, Supplier<Object>> ask = (key, how) -> { try { print("" + flight.get(key, how)); } catch (Exception e) { print("failed"); } }'
@@ -116,6 +150,7 @@ programs:
       T5: pause(4); ask.accept(new String("Aa"), load.apply(1, "X"))
     prints: load D load C load B load A A
   - about: T1 and T2 share a load that returns null. Then they share one that returns an exception as its value.
+    promise: Returns what load returns, even null.
     except: [python, go]
     large: true
     create: 'var flight = new SingleFlight<Object, Object>(); var other = new SingleFlight<Object, Object>(); BiFunction<Integer, Object, Supplier<Object>> load = (millis, value) -> () -> { pause(millis); print("load"); return value; }; Supplier<Object> failing = () -> { pause(10); throw new IllegalStateException(); }; BiConsumer<Object, Supplier<Object>> ask = (key, how) -> { try { print("" + flight.get(key, how)); } catch (Exception e) { print("failed"); } }'
@@ -124,6 +159,7 @@ programs:
       T2: pause(1); ask.accept("key", load.apply(1, "X")); pause(25); ask.accept("key", load.apply(1, "X"))
     prints: load null null load java.lang.Exception java.lang.Exception
   - about: T2 is interrupted while it waits. It may throw, but the load continues for the others.
+    promise: Interrupts in Java
     except: [python, go]
     large: true
     create: 'var flight = new SingleFlight<Object, Object>(); var other = new SingleFlight<Object, Object>(); BiFunction<Integer, Object, Supplier<Object>> load = (millis, value) -> () -> { pause(millis); print("load"); return value; }; Supplier<Object> failing = () -> { pause(10); throw new IllegalStateException(); }; BiConsumer<Object, Supplier<Object>> ask = (key, how) -> { try { print("" + flight.get(key, how)); } catch (Exception e) { print("failed"); } }'
@@ -134,6 +170,7 @@ programs:
       T4: pause(5); interrupt("T2"); pause(5); ask.accept("key", load.apply(1, "X"))
     prints: (failed load|load (A|failed)) A A A|load A (failed A A|A failed A|A A failed)
   - about: Two objects load the same key. They share nothing.
+    promise: No shared state
     except: [python, go]
     large: true
     create: 'var flight = new SingleFlight<Object, Object>(); var other = new SingleFlight<Object, Object>(); BiFunction<Integer, Object, Supplier<Object>> load = (millis, value) -> () -> { pause(millis); print("load"); return value; }; Supplier<Object> failing = () -> { pause(10); throw new IllegalStateException(); }; BiConsumer<Object, Supplier<Object>> ask = (key, how) -> { try { print("" + flight.get(key, how)); } catch (Exception e) { print("failed"); } }'
@@ -142,6 +179,7 @@ programs:
       T2: pause(1); print("" + other.get("key", load.apply(10, "B")))
     prints: load B load A
   - about: T1 loads a key, and the load asks for another key. So does that load, and so on, 35 times. Then T2 asks for the first key.
+    promise: load may call get for another key.
     except: [python, go]
     large: true
     create: 'var flight = new SingleFlight<Integer, String>(); var loads = new ArrayList<Supplier<String>>(); loads.add(() -> { pause(50); return "A"; }); repeat(35, i -> loads.add(() -> { try { return flight.get(i, loads.get(i)); } catch (Exception e) { return "failed"; } }))'
@@ -150,6 +188,7 @@ programs:
       T2: pause(10); print(flight.get(35, () -> "X"))
     prints: A A
   - about: While T1 loads one key, T2 loads 1,100 other keys. Then T2 asks for T1's key.
+    promise: Other keys
     except: [python, go]
     large: true
     create: var flight = new SingleFlight<Integer, String>(); var done = new Phaser(2)
@@ -158,6 +197,10 @@ programs:
       T2: pause(1); repeat(1100, i -> flight.get(i, () -> "B")); done.arriveAndAwaitAdvance(); pause(1); print(flight.get(5000, () -> "X"))
     prints: A A
   - about: T1 and T2 ask for the same key, and both loads finish immediately. T1's load fails.
+    promise:
+      hangs: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     except: [python, go]
     create: 'var flight = new SingleFlight<Object, Object>(); var other = new SingleFlight<Object, Object>(); BiFunction<Integer, Object, Supplier<Object>> load = (millis, value) -> () -> { pause(millis); print("load"); return value; }; Supplier<Object> failing = () -> { pause(10); throw new IllegalStateException(); }; BiConsumer<Object, Supplier<Object>> ask = (key, how) -> { try { print("" + flight.get(key, how)); } catch (Exception e) { print("failed"); } }'
     threads:

@@ -4,6 +4,15 @@ difficulty: medium
 topics: [atomicity, rate-limiting]
 minutes: 20
 class: CallLimit
+promises:
+  race: Data races
+  hangs: Progress
+  Wrong result + returns false: No waste
+  Lost update + returns false: No waste
+  'wrong: tryCall returns false': No waste
+  otherwise: Limit
+words:
+  '.*': tryCall returns $0
 programs:
   - about: One call is allowed, and two threads try at the same time.
     create: var time = new AtomicLong(); var limit = new CallLimit(1, 1000, () -> time.get())
@@ -87,11 +96,13 @@ programs:
     threads:
       T: 'repeat(25, i -> { time.addAndGet(100); print("" + limit.tryCall()); }); repeat(150, i -> { time.addAndGet(13); print("" + limit.tryCall()); })'
   - about: There are two limiters.
+    promise: No shared state
     large: true
     create: var time = new AtomicLong(); var limit = new CallLimit(1, 1000, () -> time.get()); var other = new CallLimit(2, 300, () -> time.get())
     threads:
       T: limit.tryCall(); limit.tryCall(); other.tryCall(); other.tryCall(); time.set(600); other.tryCall(); limit.tryCall(); time.set(1000); limit.tryCall(); other.tryCall()
   - about: Only the supplied clock counts. It doesn't advance while T pauses.
+    promise: Read the time from the clock you're given.
     large: true
     create: var time = new AtomicLong(); var limit = new CallLimit(1, 1000, () -> time.get())
     threads:

@@ -4,8 +4,21 @@ difficulty: hard
 topics: [locks, atomicity]
 minutes: 30
 class: StripedMap
+promises:
+  hangs: Progress
+  race: Data races
+  size(): Size
+  'wrong: size': Size
+  create(: Atomicity | Returns the value. If there is none, adds what create returns.
+  otherwise: Returns the value, or null if there is none. | Adds the value, or replaces the old one.
+words:
+  done: a thread finishes
+  created: create is called
+  failed: getOrCreate throws
+  '\d+': size returns $0
+  '.*': the map returns $0
 programs:
-  - about: T1 and T2 put keys in different stripes.
+  - about: T1 and T2 put keys in different stripes. T2's key is negative.
     except: [python, go]
     create: var map = new StripedMap<Integer, String>(2)
     threads:
@@ -13,6 +26,8 @@ programs:
       T2: map.put(-1, "B")
     afterwards: map.get(2); map.get(-1); map.size()
   - about: T1 and T2 create a value for the same key.
+    promise:
+      returns: Atomicity
     except: [python, go]
     create: var map = new StripedMap<Integer, String>(2)
     threads:
@@ -26,6 +41,8 @@ programs:
       T1: map.put(2, "B"); map.remove(1)
       T2: map.size()
   - about: T1 and T2 create values for different stripes. They wait for each other.
+    promise:
+      hangs: Stripes
     except: [python, go]
     create: var map = new StripedMap<Integer, String>(2); var both = new Phaser(2)
     threads:
@@ -102,6 +119,8 @@ programs:
     threads:
       T: map.put(0, ""); map.put(1000, "A"); map.get(0); map.get(1000); map.remove(0); map.remove(1000); map.size(); map.getOrCreate(0, key -> "V" + key); map.getOrCreate(1000, key -> "")
   - about: Three threads create values for three different stripes. They wait for each other.
+    promise:
+      hangs: Stripes
     except: [go]
     large: true
     create: var map = new StripedMap<Integer, String>(3); var all = new Phaser(3)
@@ -111,6 +130,8 @@ programs:
       T3: 'map.getOrCreate(5, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
     prints: done done done
   - about: There are 100 stripes. Six threads create values for different stripes, and wait for each other.
+    promise:
+      hangs: Stripes
     except: [go]
     large: true
     create: var map = new StripedMap<Integer, String>(100); var all = new Phaser(6)
@@ -123,6 +144,8 @@ programs:
       T6: 'map.getOrCreate(150, key -> { all.arriveAndAwaitAdvance(); return "A"; }); print("done")'
     prints: 'done( done){5}'
   - about: T1 creates key 1, which blocks until T3 is done with the other stripe. T2 uses T1's stripe.
+    promise:
+      hangs: Stripes
     except: [go]
     large: true
     create: var map = new StripedMap<Integer, String>(2); var both = new Phaser(2)
@@ -132,6 +155,8 @@ programs:
       T3: both.arriveAndAwaitAdvance(); pause(2); map.get(2); map.getOrCreate(2, key -> "C"); map.remove(2); repeat(70, i -> map.put(2 * i + 2, "D")); both.arriveAndAwaitAdvance(); print("done")
     prints: done
   - about: T1 creates key 2, which blocks until T3 is done with the other stripe. T2 uses T1's stripe.
+    promise:
+      hangs: Stripes
     except: [go]
     large: true
     create: var map = new StripedMap<Integer, String>(2); var both = new Phaser(2)
@@ -150,6 +175,7 @@ programs:
       T3: pause(2); map.size()
     afterwards: map.get(1); map.size()
   - about: The key already exists, so nobody calls create.
+    promise: Only call create if the key is missing.
     except: [go]
     large: true
     create: var map = new StripedMap<Integer, String>(2); map.put(1, "A")
@@ -157,12 +183,14 @@ programs:
       T: 'map.getOrCreate(1, key -> { print("created"); return "B"; }); print("done")'
     prints: done
   - about: There are two maps.
+    promise: No shared state
     except: [go]
     large: true
     create: var map = new StripedMap<Integer, String>(2); var other = new StripedMap<Integer, String>(3)
     threads:
       T: map.put(1, "A"); other.get(1); other.size(); other.put(1, "B"); other.remove(1); map.get(1); map.size()
   - about: T1 creates a value in one map, which blocks until T2 is done with another map.
+    promise: No shared state
     except: [go]
     large: true
     create: var map = new StripedMap<Integer, String>(2); var other = new StripedMap<Integer, String>(2); var both = new Phaser(2)
@@ -184,6 +212,7 @@ programs:
     threads:
       T: map.put("Aa", "A"); map.get("BB"); map.getOrCreate("BB", key -> "B"); map.size(); map.remove("Aa"); map.get("BB")
   - about: T1 fails to create key 1. Then T2 creates it.
+    promise: If create fails, the caller gets its exception, and the map stays as it was.
     except: [python, go]
     large: true
     create: 'var map = new StripedMap<Integer, String>(2); var both = new Phaser(2); Runnable failing = () -> { try { map.getOrCreate(1, key -> { throw new IllegalStateException(); }); } catch (RuntimeException e) { print("failed"); } }'

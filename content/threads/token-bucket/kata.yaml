@@ -4,8 +4,19 @@ difficulty: medium
 topics: [atomicity, rate-limiting]
 minutes: 25
 class: TokenBucket
+promises:
+  race: Data races
+  hangs: Progress
+  Wrong result + returns false: No waste
+  Lost update + returns false: No waste
+  'wrong: tryTake returns false': No waste
+  otherwise: Limit | Refill
+words:
+  '.*': tryTake returns $0
 programs:
   - about: There's one token, and two threads want it.
+    promise:
+      returns true: Limit
     create: var time = new AtomicLong(); var bucket = new TokenBucket(1, 1000, () -> time.get())
     threads:
       T1: bucket.tryTake()
@@ -16,20 +27,27 @@ programs:
       T1: bucket.tryTake()
       T2: time.set(1000); bucket.tryTake(); bucket.tryTake()
   - about: The bucket was empty, but a second has passed. Two threads want the new token.
+    promise:
+      returns true: Refill | Limit
     create: var time = new AtomicLong(); var bucket = new TokenBucket(2, 1000, () -> time.get()); bucket.tryTake(); bucket.tryTake(); time.set(1000)
     threads:
       T1: bucket.tryTake()
       T2: bucket.tryTake()
   - about: One thread takes tokens as time passes.
+    promise: One token is added every refillMillis, starting from time 0, unless the bucket is full.
     create: var time = new AtomicLong(); var bucket = new TokenBucket(3, 1000, () -> time.get())
     threads:
       T: bucket.tryTake(); bucket.tryTake(); time.addAndGet(1); time.addAndGet(400); time.addAndGet(1000); time.addAndGet(2700)
   - about: There are three tokens. T1 takes one, and T2 takes two.
+    promise:
+      returns true: Limit
     create: var time = new AtomicLong(); var bucket = new TokenBucket(3, 1000, () -> time.get())
     threads:
       T1: bucket.tryTake()
       T2: bucket.tryTake(); bucket.tryTake()
   - about: The bucket is empty. Two threads want a token, and time may pass.
+    promise:
+      returns true: Refill | Limit
     create: var time = new AtomicLong(); var bucket = new TokenBucket(2, 1000, () -> time.get()); bucket.tryTake(); bucket.tryTake()
     pick: 2
     threads:
@@ -44,6 +62,8 @@ programs:
       Later: time.addAndGet(1000); bucket.tryTake()
     afterwards: bucket.tryTake(); bucket.tryTake(); bucket.tryTake()
   - about: One of three tokens is left at 999 ms. Two threads take tokens, and time may pass.
+    promise:
+      returns true: Refill | Limit
     create: var time = new AtomicLong(); var bucket = new TokenBucket(3, 1000, () -> time.get()); bucket.tryTake(); bucket.tryTake(); time.set(999)
     pick: 2
     threads:
@@ -51,6 +71,8 @@ programs:
       Later: time.addAndGet(1); bucket.tryTake()
     afterwards: bucket.tryTake(); bucket.tryTake(); time.set(2000); bucket.tryTake(); bucket.tryTake()
   - about: The bucket was empty, but two tokens have been added. Two threads take tokens, and time may pass.
+    promise:
+      returns true: Refill | Limit
     create: var time = new AtomicLong(); var bucket = new TokenBucket(3, 1000, () -> time.get()); bucket.tryTake(); bucket.tryTake(); bucket.tryTake(); time.set(2500)
     pick: 2
     threads:
@@ -65,37 +87,44 @@ programs:
       Wait: time.addAndGet(1000)
     afterwards: bucket.tryTake(); bucket.tryTake(); bucket.tryTake()
   - about: The capacity is 1, and a token is added every 7 ms.
+    promise: One token is added every refillMillis, starting from time 0, unless the bucket is full.
     create: var time = new AtomicLong(); var bucket = new TokenBucket(1, 7, () -> time.get())
     threads:
       T: bucket.tryTake(); bucket.tryTake(); time.addAndGet(1); time.addAndGet(6); time.addAndGet(7); time.addAndGet(17)
   - about: One thread tries just before a token is added, and again at the moment it is.
+    promise: One token is added every refillMillis, starting from time 0, unless the bucket is full.
     large: true
     create: var time = new AtomicLong(); var bucket = new TokenBucket(2, 1003, () -> time.get())
     threads:
       T: bucket.tryTake(); bucket.tryTake(); bucket.tryTake(); time.set(1002); bucket.tryTake(); time.set(1003); bucket.tryTake(); bucket.tryTake(); time.set(3008); bucket.tryTake(); bucket.tryTake(); time.set(3009); bucket.tryTake(); bucket.tryTake(); time.set(100299); bucket.tryTake(); bucket.tryTake(); bucket.tryTake(); time.set(100300); bucket.tryTake(); bucket.tryTake()
   - about: One thread tries 300 times, at uneven intervals.
+    promise: One token is added every refillMillis, starting from time 0, unless the bucket is full.
     except: [go]
     large: true
     create: var time = new AtomicLong(); var bucket = new TokenBucket(5, 49, () -> time.get())
     threads:
       T: 'repeat(150, i -> { time.addAndGet(i * i % 71); print("" + bucket.tryTake()); }); time.addAndGet(1000); repeat(150, i -> { time.addAndGet(7); print("" + bucket.tryTake()); })'
   - about: There are two buckets.
+    promise: No shared state
     large: true
     create: var time = new AtomicLong(); var bucket = new TokenBucket(1, 1000, () -> time.get()); var other = new TokenBucket(2, 300, () -> time.get())
     threads:
       T: bucket.tryTake(); bucket.tryTake(); other.tryTake(); other.tryTake(); time.set(600); other.tryTake(); bucket.tryTake(); time.set(1000); bucket.tryTake(); other.tryTake()
   - about: Only the supplied clock counts. It doesn't advance while T pauses.
+    promise: Read the time from the clock you're given.
     large: true
     create: var time = new AtomicLong(); var bucket = new TokenBucket(1, 1000, () -> time.get())
     threads:
       T: bucket.tryTake(); pause(10000); bucket.tryTake()
   - about: A token is added every millisecond, and weeks pass between calls.
+    promise: One token is added every refillMillis, starting from time 0, unless the bucket is full.
     except: [python, go]
     large: true
     create: var time = new AtomicLong(); var bucket = new TokenBucket(2, 1, () -> time.get())
     threads:
       T: bucket.tryTake(); bucket.tryTake(); time.set(3000000000L); bucket.tryTake(); bucket.tryTake(); bucket.tryTake(); time.addAndGet(4294967296L); bucket.tryTake(); time.addAndGet(2147483647); bucket.tryTake(); bucket.tryTake(); bucket.tryTake(); time.addAndGet(1); bucket.tryTake(); bucket.tryTake()
   - about: A token is added every 30 days.
+    promise: One token is added every refillMillis, starting from time 0, unless the bucket is full.
     except: [python, go]
     large: true
     create: var time = new AtomicLong(); var bucket = new TokenBucket(1, 2592000000L, () -> time.get())

@@ -4,8 +4,23 @@ difficulty: medium
 topics: [atomicity, deadlock]
 minutes: 20
 class: Topic
+promises:
+  race: Data races
+  hangs: Independence
+  otherwise: Delivery
+words:
+  '([ABC])(.+)': subscriber $1 gets "$2"
+  '[AB]': subscriber $0 gets the message
+  'got (.*)': a subscriber gets "$1"
+  got: the subscriber gets the message
+  'slow|fast': a subscriber finishes the $0 message
+  returned: T2's publish returns
+  later: the clock is checked
+  done: the subscriber finishes
 programs:
   - about: A has subscribed. T1 publishes 1 and 2 while T2 subscribes B.
+    promise:
+      'missing: subscriber A': Delivery | publish calls all subscribers in its own thread and returns after the last one.
     except: [go]
     create: var topic = new Topic<Integer>(); topic.subscribe(m -> print("A" + m))
     threads:
@@ -75,6 +90,8 @@ programs:
       T2: 'topic.subscribe(m -> { if (m == 2) print("B"); }); topic.publish(2)'
     prints: A B|B A
   - about: One thread uses two topics. It publishes a message before anyone has subscribed, an empty message, and a duplicate.
+    promise:
+      'wrong: subscriber C': No shared state
     except: [go]
     large: true
     create: var topic = new Topic<String>(); var other = new Topic<String>()
@@ -82,6 +99,11 @@ programs:
       T: topic.publish("early"); topic.subscribe(m -> print("A" + m)); other.subscribe(m -> print("C" + m)); topic.publish(""); topic.publish("x"); topic.publish("x"); topic.subscribe(m -> print("B" + m)); other.publish("x"); topic.publish("x")
     prints: A Ax Ax Cx (Ax Bx|Bx Ax)
   - about: Two subscribers take 70 seconds each for T1's message. In the meantime, T2 subscribes and publishes a message that takes no time. T3 checks after 100 seconds.
+    promise:
+      'wrong: T1''s publish': publish calls all subscribers in its own thread and returns after the last one.
+      otherwise: Independence
+    words:
+      done: T1's publish returns
     except: [python, go]
     large: true
     create: 'var topic = new Topic<String>(); repeat(2, i -> topic.subscribe(m -> { if (m.equals("slow")) pause(70000 + i); print(m); }))'
@@ -117,6 +139,7 @@ programs:
       T20: topic.publish(1)
     prints: 'got( got){19}'
   - about: When A gets 1, it subscribes C and publishes 2. B and C print what they get, but C skips 1.
+    promise: A subscriber may call subscribe and publish itself.
     except: [python, go]
     large: true
     create: 'var topic = new Topic<Integer>(); topic.subscribe(m -> { if (m == 1) { topic.subscribe(n -> { if (n > 1) print("C" + n); }); topic.publish(2); } }); topic.subscribe(m -> print("B" + m))'
@@ -124,6 +147,7 @@ programs:
       T: topic.publish(1); topic.publish(3)
     prints: (B1 (B2 C2|C2 B2)|(B2 C2|C2 B2) B1) (B3 C3|C3 B3)
   - about: A fails when it gets 1. It still gets the next message, and so does B, which subscribes later.
+    promise: If it throws an exception, other subscribers may miss that message, but not any later ones.
     except: [python, go]
     large: true
     create: 'var topic = new Topic<Integer>(); topic.subscribe(m -> { print("A" + m); if (m == 1) throw new IllegalStateException(); }); Runnable failing = () -> { try { topic.publish(1); } catch (RuntimeException e) {} }'
@@ -131,6 +155,10 @@ programs:
       T: failing.run(); topic.subscribe(m -> print("B" + m)); topic.publish(2)
     prints: A1 (A2 B2|B2 A2)
   - about: The subscriber checks that it runs in the publishing thread.
+    promise: publish calls all subscribers in its own thread and returns after the last one.
+    words:
+      '(?i)true': the subscriber runs in the publishing thread
+      '.*': the subscriber runs in another thread
     except: [python, go]
     large: true
     create: var topic = new Topic<Thread>(); topic.subscribe(thread -> print("" + (thread == Thread.currentThread())))

@@ -4,6 +4,12 @@ difficulty: medium
 topics: [ordering, condition-variables]
 minutes: 20
 class: ZeroEvenOdd
+promises:
+  race: Data races
+  hangs: Progress
+  'wrong: nothing': Three threads print the numbers from 1 to last, inclusive, with a zero before each one.
+  'missing: nothing': Three threads print the numbers from 1 to last, inclusive, with a zero before each one.
+  otherwise: Order
 programs:
   - about: Three threads count to 2.
     create: var numbers = new ZeroEvenOdd(2)
@@ -75,6 +81,7 @@ programs:
       Even: numbers.even(n -> print("" + n))
     prints: 0 1 0 2 0 3
   - about: Three threads count to 3 with one object, and then to 2 with another.
+    promise: No shared state
     large: true
     create: var a = new ZeroEvenOdd(3); var b = new ZeroEvenOdd(2); var done = new Phaser(3)
     threads:
@@ -83,6 +90,7 @@ programs:
       Even: a.even(n -> print("" + n)); done.arriveAndAwaitAdvance(); b.even(n -> print("" + n))
     prints: 0 1 0 2 0 3 0 1 0 2
   - about: Two threads wait for object b while three others count with object a.
+    promise: No shared state
     large: true
     except: [java]
     create: var a = new ZeroEvenOdd(2); var b = new ZeroEvenOdd(3)

@@ -16,7 +16,7 @@ programs:
     threads:
       T1: 'deadline.Call(func(context.Context) string { pause(2); return "A" }, 5 * time.Millisecond)'
       T2: 'deadline.Call(func(context.Context) string { pause(2); return "B" }, 5 * time.Millisecond)'
-  - about: Five calls overlap, each with its own deadline. T2's and T4's tasks are late. T6 checks after 50 ms.
+  - about: Five calls overlap, each with its own deadline. Each task returns its own duration. T2's and T4's tasks are late. T6 checks after 50 ms.
     large: true
     create: |
       deadline := NewDeadline()
@@ -82,6 +82,8 @@ programs:
       T3: pause(1560); print("later")
     prints: 1540 (stopped late|late stopped) later
   - about: The deadline is 0 ms, and the task takes 100 ms. T2 checks after 5 ms.
+    promise:
+      'missing: call gives up': With a deadline of 0 ms, don't wait at all.
     large: true
     create: |
       deadline := NewDeadline()
@@ -127,12 +129,14 @@ programs:
       T: print(call(20, 5)); print(call(30, 50)); print(call(2, 5))
     prints: late 30 2
   - about: 1,100 tasks keep running past their deadlines. The next one doesn't wait for them.
+    promise: Many threads call the method at once. Their tasks don't wait for each other.
     large: true
     create: 'deadline := NewDeadline(); call := func(needs int, has time.Duration) string { value, ok := deadline.Call(func(context.Context) string { pause(needs); return fmt.Sprint(needs) }, has * time.Millisecond); if !ok { return "late" }; return value }'
     threads:
       T: 'repeat(1100, func(int) { call(2000, 1) }); print(call(2, 5))'
     prints: 2
   - about: A task calls the method again, and so on, until 70 calls wait at once.
+    promise: Many threads call the method at once. Their tasks don't wait for each other.
     large: true
     create: 'deadline := NewDeadline(); var nested func(int) string; nested = func(depth int) string { if depth == 0 { pause(2); return "A" }; value, _ := deadline.Call(func(context.Context) string { return nested(depth - 1) }, 5 * time.Second); return value }'
     threads:

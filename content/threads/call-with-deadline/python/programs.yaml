@@ -19,7 +19,7 @@ programs:
     threads:
       T1: 'deadline.call(lambda: (pause(2), "A")[-1], 5)'
       T2: 'deadline.call(lambda: (pause(2), "B")[-1], 5)'
-  - about: Five calls overlap, each with its own deadline. T2's and T4's tasks are late. T6 checks after 50 ms.
+  - about: Five calls overlap, each with its own deadline. Each task returns its own duration. T2's and T4's tasks are late. T6 checks after 50 ms.
     large: true
     create: |
       deadline = Deadline()
@@ -30,6 +30,7 @@ programs:
                   pause(millis)
               except CancelledError:
                   print("stopped")
+                  raise
               return millis
           return task
       slow = needs(100)
@@ -52,6 +53,7 @@ programs:
                   pause(millis)
               except CancelledError:
                   print("stopped")
+                  raise
               return millis
           return task
       slow = needs(100)
@@ -70,6 +72,7 @@ programs:
                   pause(millis)
               except CancelledError:
                   print("stopped")
+                  raise
               return millis
           return task
       slow = needs(100)
@@ -79,6 +82,8 @@ programs:
       T3: pause(1560); print("later")
     prints: 1540 (stopped None|None stopped) later
   - about: The deadline is 0 ms, and the task takes 100 ms. T2 checks after 5 ms.
+    promise:
+      'missing: call gives up': With a deadline of 0 ms, don't wait at all.
     large: true
     create: |
       deadline = Deadline()
@@ -89,6 +94,7 @@ programs:
                   pause(millis)
               except CancelledError:
                   print("stopped")
+                  raise
               return millis
           return task
       slow = needs(100)
@@ -107,54 +113,15 @@ programs:
                   pause(millis)
               except CancelledError:
                   print("stopped")
+                  raise
               return millis
           return task
       slow = needs(100)
     threads:
       T: print(deadline.call(needs(70000), 80000)); print(deadline.call(slow, 4294967300))
     prints: 70000 100
-  - about: A late task can't be canceled. It ends while the same thread waits for its next task.
-    large: true
-    create: |
-      deadline = Deadline()
-      def stubborn():
-          for _ in range(2):
-              try:
-                  pause(1000)
-              except CancelledError:
-                  pass
-          return "old"
-    threads:
-      T: 'print(deadline.call(stubborn, 5)); print(deadline.call(lambda: (pause(2100), "second")[-1], 3000)); print(deadline.call(lambda: "new", 5))'
-    prints: None second new
-  - about: The task catches its cancellation, and keeps running for 10 ms. The caller has to continue after 5 ms.
-    create: |
-      deadline = Deadline()
-      def stubborn():
-          try:
-              pause(10)
-          except CancelledError:
-              pause(10)
-          print("ended")
-          return "slow"
-    threads:
-      T: print(deadline.call(stubborn, 5))
-    prints: None ended
-  - about: 300 tasks keep running past their deadlines. The next one doesn't wait for them.
-    large: true
-    create: |
-      deadline = Deadline()
-      def stubborn():
-          for _ in range(2):
-              try:
-                  pause(1000)
-              except CancelledError:
-                  pass
-          return "old"
-    threads:
-      T: 'repeat(300, lambda i: deadline.call(stubborn, 1)); print(deadline.call(lambda: "fast", 5))'
-    prints: fast
   - about: A task calls the method again, and so on, until 70 calls wait at once.
+    promise: Many threads call the method at once. Their tasks don't wait for each other.
     large: true
     create: |
       deadline = Deadline()

@@ -16,6 +16,7 @@ programs:
       T: 'print(fmt.Sprint(parallel.Apply([]int{3, 1, 2}, func(n int) int { pause(1); return n * 10 })))'
     prints: \[30 10 20\]
   - about: One goroutine maps an empty list, equal items, and the same items with a different function.
+    promise: The list may be empty, and may contain duplicates.
     large: true
     create: parallel := NewParallelMap()
     threads:
@@ -28,6 +29,8 @@ programs:
       T: 'print(fmt.Sprint(parallel.Apply([]int{9, 30, 2, 12, 5, 11, 1, 8, 4, 10, 7, 3, 6}, func(n int) int { pause(n); return n * 10 })))'
     prints: \[90 300 20 120 50 110 10 80 40 100 70 30 60\]
   - about: Three calls overlap. Each one returns when its own work is done.
+    promise:
+      comes later: Parallelism
     large: true
     create: parallel := NewParallelMap()
     threads:
@@ -42,6 +45,8 @@ programs:
       T: 'print(fmt.Sprint(parallel.Apply([]int{1, 610000, 2}, func(n int) int { pause(n); return n * 10 })))'
     prints: \[10 6100000 20\]
   - about: The same item occurs three times, and the three wait for each other. The work runs once for each.
+    promise:
+      Wrong output: Call work once for each element, and don't change the list.
     large: true
     create: parallel := NewParallelMap(); all := newMeeting(3)
     threads:
@@ -54,6 +59,10 @@ programs:
       T: 'print(fmt.Sprint(fmt.Sprint(items) == fmt.Sprint(parallel.Apply(items, func(n int) int { all.Wait(); return n }))))'
     prints: true
   - about: One goroutine maps the same list twice. The list and the first result stay as they were.
+    promise:
+      Wrong output: Call work once for each element, and don't change the list.
+    words:
+      '.*': the list and the two results are $0
     large: true
     create: 'parallel := NewParallelMap(); items := []int{3, 1, 2}; var results [][]int'
     threads:

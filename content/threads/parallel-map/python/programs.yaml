@@ -6,6 +6,11 @@ programs:
       T: 'print(items == list(map.apply(items, lambda n: (all.wait(), n)[-1])))'
     prints: True
   - about: One thread maps the same list twice. The list and the first result stay as they were.
+    promise:
+      Wrong output: Call work once for each element, and don't change the list.
+    words:
+      '\[\[.*': the two results are $0
+      '.*': the list is $0
     large: true
     create: map = ParallelMap(); items = [3, 1, 2]; results = []
     threads:

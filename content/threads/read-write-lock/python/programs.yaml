@@ -1,5 +1,7 @@
 programs:
   - about: Forty threads read at the same time. Then T writes.
+    promise:
+      hangs: Readers | Progress
     large: true
     create: |
       from threading import Thread

@@ -1,11 +1,15 @@
 programs:
   - about: One goroutine adds 1,000, followed by 1,099 ones.
+    promise:
+      returns: Completeness | Consistency
     large: true
     create: average := NewAverage()
     threads:
       T: 'average.Add(1000); repeat(1099, func(i int) { average.Add(1) }); print(fmt.Sprint(average.Get()))'
     prints: 1\.90818181\d*
   - about: Twenty goroutines add a number each.
+    promise:
+      returns: Completeness | Consistency
     large: true
     create: average := NewAverage()
     threads:
@@ -31,9 +35,10 @@ programs:
       T20: average.Add(2)
     afterwards: print(fmt.Sprint(average.Get()))
     prints: (6(\.0|\.00000\d*)?|5\.99999\d*)
-  - about: One goroutine adds 0, and then 66,000 large numbers.
+  - about: One goroutine adds 0, and then 66,000 response times of an hour. Their sum needs more than 32 bits.
+    promise: Returns the average of all response times, or 0 if there are none.
     large: true
     create: average := NewAverage()
     threads:
-      T: 'average.Add(0); repeat(66000, func(i int) { average.Add(2000000000) }); print(fmt.Sprint(average.Get()))'
-    prints: 1\.9999696\d*e\+09
+      T: 'average.Add(0); repeat(66000, func(i int) { average.Add(3600000) }); print(fmt.Sprint(average.Get()))'
+    prints: 3\.59994545\d*e\+06

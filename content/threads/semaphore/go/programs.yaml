@@ -5,6 +5,7 @@ programs:
     threads:
       T: 'repeat(1099, func(i int) { permits.Acquire() }); permits.TryAcquire(); permits.TryAcquire()'
   - about: One goroutine releases 11,000 permits.
+    promise: The number of permits has no upper limit.
     large: true
     create: permits := NewPermits(0)
     threads:

@@ -1,11 +1,12 @@
 programs:
-  - about: T1 and T2 ask for the same key, and one of them loads it. Then both ask again, so one of them loads it again.
+  - about: T1 and T2 ask for the same key. One of them loads it, and both get that value. Then both ask again, and share a second load.
     create: 'flight := NewSingleFlight(); load := func() (string, error) { pause(10); print("load"); return "A", nil }; get := func() { value, _ := flight.Get("key", load); print(value) }'
     threads:
       T1: get(); get()
       T2: get(); get()
     prints: load A A load A A
   - about: T1 and T2 load different keys for 10 ms, at the same time. T3 checks after 15 ms.
+    promise: Other keys
     create: 'flight := NewSingleFlight(); load := func() (string, error) { pause(10); print("load"); return "A", nil }'
     threads:
       T1: flight.Get("one", load)
@@ -13,6 +14,11 @@ programs:
       T3: pause(15); print("later")
     prints: load load later
   - about: The load fails for T1 and T2. T3 arrives later and tries again.
+    promise:
+      hangs: Failures
+      crashes: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     create: 'flight := NewSingleFlight(); fails := func() (string, error) { pause(10); return "", errors.New("timeout") }; works := func() (string, error) { return "B", nil }; get := func(load func() (string, error)) { if value, err := flight.Get("key", load); err != nil { print("failed") } else { print(value) } }'
     threads:
       T1: get(fails)
@@ -20,10 +26,16 @@ programs:
       T3: pause(20); get(works)
     prints: failed failed B
   - about: One goroutine asks for two keys, and some loads fail.
+    promise: 'This isn''t a cache: once the load is done, the next call loads the value again.'
     create: 'flight := NewSingleFlight(); one := func() (string, error) { return "1", nil }; two := func() (string, error) { return "2", nil }; fails := func() (string, error) { return "", errors.New("timeout") }'
     threads:
       T: flight.Get("A", one); flight.Get("A", two); flight.Get("B", two); flight.Get("A", fails)
   - about: The load fails for T1 and T2, although T2's own load would work. Both retry immediately.
+    promise:
+      hangs: Failures
+      crashes: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     create: |
       flight := NewSingleFlight()
       timeout := errors.New("timeout")
@@ -142,6 +154,7 @@ programs:
       T4: ask("key", 100, "A"); pause(200); ask("key", 10, "error"); pause(200); ask("key", 100, "B")
     prints: 'load( A){4}( failed){4} load( B){4}'
   - about: Three different keys look alike.
+    promise: Other keys
     large: true
     create: |
       flight := NewSingleFlight()
@@ -162,6 +175,7 @@ programs:
       T3: pause(2); ask("aA", 40, "C")
     prints: load C load B load A
   - about: T1 and T2 share a load that returns an empty string.
+    promise: Returns what load returns, even null.
     large: true
     create: |
       flight := NewSingleFlight()
@@ -182,6 +196,7 @@ programs:
       T3: pause(50); print("later")
     prints: load   later
   - about: Two objects load the same key. They share nothing.
+    promise: No shared state
     large: true
     create: 'get := func(flight *SingleFlight, millis int, result string) { value, _ := flight.Get("key", func() (string, error) { pause(millis); return result, nil }); print(value) }; one := NewSingleFlight(); other := NewSingleFlight()'
     threads:
@@ -189,6 +204,7 @@ programs:
       T2: pause(1); get(other, 10, "B")
     prints: B A
   - about: T1 loads a key, and the load asks for another key. So does that load, and so on, 35 times. Then T2 asks for the first key.
+    promise: load may call get for another key.
     large: true
     create: 'flight := NewSingleFlight(); var nested func(int) string; nested = func(key int) string { value, _ := flight.Get(fmt.Sprint(key), func() (string, error) { if key > 0 { return nested(key - 1), nil }; pause(50); return "A", nil }); return value }; ask := func() { value, _ := flight.Get("35", func() (string, error) { return "X", nil }); print(value) }'
     threads:
@@ -196,6 +212,7 @@ programs:
       T2: pause(10); ask()
     prints: A A
   - about: While T1 loads one key, T2 loads 1,100 other keys. Then T2 asks for T1's key.
+    promise: Other keys
     large: true
     create: 'flight := NewSingleFlight(); done := newMeeting(2); get := func(key int, result string) string { value, _ := flight.Get(fmt.Sprint(key), func() (string, error) { if result == "A" { done.Wait(); pause(100) }; return result, nil }); return value }'
     threads:
@@ -203,6 +220,10 @@ programs:
       T2: 'pause(1); repeat(1100, func(i int) { get(i, "B") }); done.Wait(); pause(1); print(get(5000, "X"))'
     prints: A A
   - about: T1 and T2 ask for the same key, and both loads finish immediately. T1's load fails.
+    promise:
+      hangs: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     create: 'flight := NewSingleFlight(); ask := func(result string, failure error) { if value, err := flight.Get("key", func() (string, error) { return result, failure }); err != nil { print("failed") } else { print(value) } }'
     threads:
       T1: ask("", errors.New("timeout"))

@@ -1,5 +1,5 @@
 programs:
-  - about: T1 and T2 ask for the same key, and one of them loads it. Then both ask again, so one of them loads it again.
+  - about: T1 and T2 ask for the same key. One of them loads it, and both get that value. Then both ask again, and share a second load.
     create: |
       flight = SingleFlight()
       def load():
@@ -11,6 +11,7 @@ programs:
       T2: print(flight.get("key", load)); print(flight.get("key", load))
     prints: load A A load A A
   - about: T1 and T2 load different keys for 10 ms, at the same time. T3 checks after 15 ms.
+    promise: Other keys
     create: |
       flight = SingleFlight()
       def load():
@@ -23,6 +24,11 @@ programs:
       T3: pause(15); print("later")
     prints: load load later
   - about: The load fails for T1 and T2. T3 arrives later and tries again.
+    promise:
+      hangs: Failures
+      crashes: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     create: |
       flight = SingleFlight()
       def failing():
@@ -39,10 +45,16 @@ programs:
       T3: 'pause(20); print(flight.get("key", lambda: "B"))'
     prints: failed failed B
   - about: One thread asks for two keys, and some loads fail.
+    promise: 'This isn''t a cache: once the load is done, the next call loads the value again.'
     create: flight = SingleFlight()
     threads:
-      T: 'flight.get("A", lambda: "1"); flight.get("A", lambda: "2"); flight.get("B", lambda: "3"); flight.get("A", fail)'
+      T: 'flight.get("A", lambda: "1"); flight.get("A", lambda: "2"); flight.get("B", lambda: "3"); flight.get("A", lambda: fail())'
   - about: The load fails for T1 and T2, although T2's own load would work. Both retry immediately.
+    promise:
+      hangs: Failures
+      crashes: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     create: |
       flight = SingleFlight()
       def load(millis, value):
@@ -176,6 +188,7 @@ programs:
       T4: ask("key", load(100, "A")); pause(200); ask("key", failing); pause(200); ask("key", load(100, "B"))
     prints: 'load( A){4}( failed){4} load( B){4}'
   - about: Four different keys look alike, or have the same hash code. T5's key equals T1's, but is a different object.
+    promise: Other keys
     large: true
     create: |
       flight = SingleFlight()
@@ -201,6 +214,7 @@ programs:
       T5: pause(4); ask(tuple([-1, 5]), load(1, "X"))
     prints: load D load C load B load A A
   - about: T1 and T2 share a load that returns None. Then they share one that returns an exception as its value.
+    promise: Returns what load returns, even null.
     large: true
     create: |
       flight = SingleFlight()
@@ -223,6 +237,7 @@ programs:
       T2: pause(1); ask("key", load(1, "X")); pause(25); ask("key", load(1, "X"))
     prints: load None None load .*KeyError\S* .*KeyError\S*
   - about: Two objects load the same key. They share nothing.
+    promise: No shared state
     large: true
     create: flight = SingleFlight(); other = SingleFlight()
     threads:
@@ -230,6 +245,7 @@ programs:
       T2: 'pause(1); print(other.get("key", lambda: "B"))'
     prints: B A
   - about: T1 loads a key, and the load asks for another key. So does that load, and so on, 35 times. Then T2 asks for the first key.
+    promise: load may call get for another key.
     large: true
     create: |
       flight = SingleFlight()
@@ -242,6 +258,7 @@ programs:
       T2: 'pause(10); print(flight.get(35, lambda: "X"))'
     prints: A A
   - about: While T1 loads one key, T2 loads 270 other keys. Then T2 asks for T1's key.
+    promise: Other keys
     large: true
     create: flight = SingleFlight(); done = Meeting(2)
     threads:
@@ -249,6 +266,10 @@ programs:
       T2: 'pause(1); repeat(270, lambda i: flight.get(i, lambda: "B")); done.wait(); pause(1); print(flight.get(5000, lambda: "X"))'
     prints: A A
   - about: T1 and T2 ask for the same key, and both loads finish immediately. T1's load fails.
+    promise:
+      hangs: Failures
+      'missing: a load runs': Failures
+      'missing: get returns': Failures
     create: |
       flight = SingleFlight()
       def load(millis, value):
@@ -266,7 +287,7 @@ programs:
           except Exception:
               print("failed")
     threads:
-      T1: ask("key", fail)
+      T1: 'ask("key", lambda: fail())'
       T2: 'ask("key", lambda: "B")'
     afterwards: 'ask("key", lambda: "C")'
     prints: (failed|B) (failed|B) C

@@ -1,11 +1,13 @@
 programs:
-  - about: T1 and T2 put keys in different stripes.
+  - about: T1 and T2 put keys in different stripes. T2's key is negative.
     create: numbers := NewStripedMap(2)
     threads:
       T1: numbers.Put(2, "A")
       T2: numbers.Put(-1, "B")
     afterwards: numbers.Get(2); numbers.Get(-1); numbers.Size()
   - about: T1 and T2 create a value for the same key.
+    promise:
+      returns: Atomicity
     create: numbers := NewStripedMap(2)
     threads:
       T1: 'numbers.GetOrCreate(1, func() string { return "A" })'
@@ -17,6 +19,8 @@ programs:
       T1: numbers.Put(2, "B"); numbers.Remove(1)
       T2: numbers.Size()
   - about: T1 and T2 create values for different stripes. They wait for each other.
+    promise:
+      hangs: Stripes
     create: numbers := NewStripedMap(2); both := newMeeting(2)
     threads:
       T1: 'numbers.GetOrCreate(1, func() string { both.Wait(); return "A" }); print("done")'
@@ -83,6 +87,8 @@ programs:
     threads:
       T: 'numbers.Put(0, ""); numbers.Put(1000, "A"); numbers.Get(0); numbers.Get(1000); numbers.Remove(0); numbers.Remove(1000); numbers.Size(); numbers.GetOrCreate(0, func() string { return "V" }); numbers.GetOrCreate(1000, func() string { return "" })'
   - about: Three goroutines create values for three different stripes. They wait for each other.
+    promise:
+      hangs: Stripes
     large: true
     create: numbers := NewStripedMap(3); all := newMeeting(3)
     threads:
@@ -91,6 +97,8 @@ programs:
       T3: 'numbers.GetOrCreate(5, func() string { all.Wait(); return "A" }); print("done")'
     prints: done done done
   - about: There are 100 stripes. Six goroutines create values for different stripes, and wait for each other.
+    promise:
+      hangs: Stripes
     large: true
     create: numbers := NewStripedMap(100); all := newMeeting(6)
     threads:
@@ -102,6 +110,8 @@ programs:
       T6: 'numbers.GetOrCreate(150, func() string { all.Wait(); return "A" }); print("done")'
     prints: 'done( done){5}'
   - about: T1 creates key 1, which blocks until T3 is done with the other stripe. T2 uses T1's stripe.
+    promise:
+      hangs: Stripes
     large: true
     create: numbers := NewStripedMap(2); both := newMeeting(2)
     threads:
@@ -110,6 +120,8 @@ programs:
       T3: 'both.Wait(); pause(2); numbers.Get(2); numbers.GetOrCreate(2, func() string { return "C" }); numbers.Remove(2); repeat(70, func(i int) { numbers.Put(2 * i + 2, "D") }); both.Wait(); print("done")'
     prints: done
   - about: T1 creates key 2, which blocks until T3 is done with the other stripe. T2 uses T1's stripe.
+    promise:
+      hangs: Stripes
     large: true
     create: numbers := NewStripedMap(2); both := newMeeting(2)
     threads:
@@ -126,17 +138,20 @@ programs:
       T3: pause(2); numbers.Size()
     afterwards: numbers.Get(1); numbers.Size()
   - about: The key already exists, so nobody calls create.
+    promise: Only call create if the key is missing.
     large: true
     create: numbers := NewStripedMap(2); numbers.Put(1, "A")
     threads:
       T: 'numbers.GetOrCreate(1, func() string { print("created"); return "B" }); print("done")'
     prints: done
   - about: There are two maps.
+    promise: No shared state
     large: true
     create: numbers := NewStripedMap(2); other := NewStripedMap(3)
     threads:
       T: numbers.Put(1, "A"); other.Get(1); other.Size(); other.Put(1, "B"); other.Remove(1); numbers.Get(1); numbers.Size()
   - about: T1 creates a value in one map, which blocks until T2 is done with another map.
+    promise: No shared state
     large: true
     create: numbers := NewStripedMap(2); other := NewStripedMap(2); both := newMeeting(2)
     threads:
@@ -155,6 +170,7 @@ programs:
     threads:
       T: numbers.Put(-9223372036854775808, "A"); numbers.Put(9223372036854775807, "B"); numbers.Get(0); numbers.Get(-9223372036854775808); numbers.Size()
   - about: T1 fails to create key 1. Then T2 creates it.
+    promise: If create fails, the caller gets its exception, and the map stays as it was.
     large: true
     create: 'numbers := NewStripedMap(2); both := newMeeting(2); failing := func() { defer func() { if recover() != nil { print("failed") } }(); numbers.GetOrCreate(1, func() string { panic("failed") }) }'
     threads:

@@ -1,11 +1,13 @@
 programs:
-  - about: T1 and T2 put keys in different stripes.
+  - about: T1 and T2 put keys in different stripes. T2's key is negative.
     create: map = StripedMap(2)
     threads:
       T1: map.put(2, "A")
       T2: map.put(1, "B")
     afterwards: map.get(2); map.get(1); map.size()
   - about: T1 and T2 create a value for the same key.
+    promise:
+      returns: Atomicity
     create: map = StripedMap(2)
     threads:
       T1: 'map.get_or_create(1, lambda key: "A")'
@@ -17,6 +19,8 @@ programs:
       T1: map.put(2, "B"); map.remove(1)
       T2: map.size()
   - about: T1 and T2 create values for different stripes. They wait for each other.
+    promise:
+      hangs: Stripes
     create: map = StripedMap(2); both = Meeting(2)
     threads:
       T1: 'map.get_or_create(1, lambda key: (both.wait(), "A")[-1]); print("done")'
@@ -49,6 +53,7 @@ programs:
     threads:
       T: 'map.put(-1, "A"); map.get(-2); map.get_or_create(-2, lambda key: 0); map.put("C", "C"); map.size(); map.remove(-1); map.get(-2); map.get("C")'
   - about: T1 fails to create key 1. Then T2 creates it.
+    promise: If create fails, the caller gets its exception, and the map stays as it was.
     large: true
     create: |
       map = StripedMap(2)

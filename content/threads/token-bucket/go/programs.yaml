@@ -1,15 +1,18 @@
 programs:
   - about: One goroutine tries 300 times, at uneven intervals.
+    promise: One token is added every refillMillis, starting from time 0, unless the bucket is full.
     large: true
     create: time := new(atomic.Int64); bucket := NewTokenBucket(5, 49, time.Load)
     threads:
       T: 'repeat(150, func(i int) { time.Add(int64(i * i % 71)); print(fmt.Sprint(bucket.TryTake())) }); time.Add(1000); repeat(150, func(i int) { time.Add(7); print(fmt.Sprint(bucket.TryTake())) })'
   - about: A token is added every millisecond, and weeks pass between calls.
+    promise: One token is added every refillMillis, starting from time 0, unless the bucket is full.
     large: true
     create: time := new(atomic.Int64); bucket := NewTokenBucket(2, 1, time.Load)
     threads:
       T: bucket.TryTake(); bucket.TryTake(); time.Store(3000000000); bucket.TryTake(); bucket.TryTake(); bucket.TryTake(); time.Add(4294967296); bucket.TryTake(); time.Add(2147483647); bucket.TryTake(); bucket.TryTake(); bucket.TryTake(); time.Add(1); bucket.TryTake(); bucket.TryTake()
   - about: A token is added every 30 days.
+    promise: One token is added every refillMillis, starting from time 0, unless the bucket is full.
     large: true
     create: time := new(atomic.Int64); bucket := NewTokenBucket(1, 2592000000, time.Load)
     threads:

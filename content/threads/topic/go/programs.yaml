@@ -1,5 +1,7 @@
 programs:
   - about: A has subscribed. T1 publishes 1 and 2 while T2 subscribes B.
+    promise:
+      'missing: subscriber A': Delivery | publish calls all subscribers in its own thread and returns after the last one.
     create: 'topic := NewTopic(); topic.Subscribe(func(m string) { print("A" + m) })'
     threads:
       T1: topic.Publish("1"); topic.Publish("2")
@@ -60,12 +62,19 @@ programs:
       T2: 'topic.Subscribe(func(m string) { if m == "B" { print(m) } }); topic.Publish("B")'
     prints: A B|B A
   - about: One goroutine uses two topics. It publishes a message before anyone has subscribed, an empty message, and a duplicate.
+    promise:
+      'wrong: subscriber C': No shared state
     large: true
     create: topic := NewTopic(); other := NewTopic()
     threads:
       T: 'topic.Publish("early"); topic.Subscribe(func(m string) { print("A" + m) }); other.Subscribe(func(m string) { print("C" + m) }); topic.Publish(""); topic.Publish("x"); topic.Publish("x"); topic.Subscribe(func(m string) { print("B" + m) }); other.Publish("x"); topic.Publish("x")'
     prints: A Ax Ax Cx (Ax Bx|Bx Ax)
   - about: Two subscribers take 70 seconds each for T1's message. In the meantime, T2 subscribes and publishes a message that takes no time. T3 checks after 100 seconds.
+    promise:
+      'wrong: T1''s publish': publish calls all subscribers in its own thread and returns after the last one.
+      otherwise: Independence
+    words:
+      done: T1's publish returns
     large: true
     create: 'topic := NewTopic(); repeat(2, func(int) { topic.Subscribe(func(m string) { if m == "slow" { pause(70000) }; print(m) }) })'
     threads:
@@ -99,12 +108,14 @@ programs:
       T20: topic.Publish("1")
     prints: 'got( got){19}'
   - about: When A gets 1, it subscribes C and publishes 2. B and C print what they get, but C skips 1.
+    promise: A subscriber may call subscribe and publish itself.
     large: true
     create: 'topic := NewTopic(); topic.Subscribe(func(m string) { if m == "1" { topic.Subscribe(func(n string) { if n != "1" { print("C" + n) } }); topic.Publish("2") } }); topic.Subscribe(func(m string) { print("B" + m) })'
     threads:
       T: topic.Publish("1"); topic.Publish("3")
     prints: (B1 (B2 C2|C2 B2)|(B2 C2|C2 B2) B1) (B3 C3|C3 B3)
   - about: A fails when it gets 1. It still gets the next message, and so does B, which subscribes later.
+    promise: If it throws an exception, other subscribers may miss that message, but not any later ones.
     large: true
     create: 'topic := NewTopic(); topic.Subscribe(func(m string) { print("A" + m); if m == "1" { panic("failed") } }); failing := func() { defer func() { recover() }(); topic.Publish("1") }'
     threads:

@@ -11,6 +11,7 @@ import onsite.app.authoring.ContentTableCommand;
 import onsite.app.cards.CardsCheckCommand;
 import onsite.app.cards.CardsCommand;
 import onsite.app.cards.CardsExportCommand;
+import onsite.app.cards.CardsImportCommand;
 import onsite.app.cards.ReviewCommand;
 import onsite.app.career.ApplicationsCommand;
 import onsite.app.codereview.ListReviewsCommand;
@@ -122,6 +123,7 @@ public final class Program implements Callable<Integer> {
         var cards =
                 new CommandLine(new CardsCommand(surroundings))
                         .addSubcommand(new CardsExportCommand(surroundings))
+                        .addSubcommand(new CardsImportCommand(surroundings))
                         .addSubcommand(new CardsCheckCommand(surroundings));
         var models =
                 new CommandLine(new ModelsCommand(surroundings))
@@ -186,7 +188,7 @@ public final class Program implements Callable<Integer> {
                 .addSubcommand(new AddressCommand(surroundings))
                 .addSubcommand(new InviteCommand(surroundings))
                 .addSubcommand(models)
-                .addSubcommand(new ApplicationsCommand(surroundings))
+                .addSubcommand(new ApplicationsCommand(surroundings, surroundings.keyboard()))
                 .addSubcommand(new ExportCommand(surroundings))
                 .addSubcommand(new ImportCommand(surroundings))
                 .addSubcommand(new BackupCommand(surroundings))

@@ -11,12 +11,14 @@ const BEFORE_MAX = 20;
 const BEFORE_CHARACTERS = 150_000;
 
 const byId = (id) => document.getElementById(id);
+// On plain HTTP, browsers have no crypto.randomUUID.
+const randomId = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 const isSame = (one, other) => one.text === other.text && one.stated === other.stated;
 const isSameEdit = (one, other) => one.writer === other.writer && one.edit === other.edit;
 
 // A text lists the edits that it includes: the number of the last one in each tab, and the newest edit last. This
 // shows whether two tabs typed at once.
-const TAB = crypto.randomUUID();
+const TAB = randomId();
 const TABS_MAX = 20;
 let typed = 0;
 const withEdit = ({ [TAB]: _, ...others }) => Object.fromEntries([...Object.entries(others).slice(1 - TABS_MAX), [TAB, ++typed]]);
@@ -60,7 +62,7 @@ export function makeDrafts({ name, languages, language, sourceBytesMax, url, fie
     if (isSame(browser, server)) return { ...server, before: browser.before, saved: browser.before.length === 0 };
     const isThere = browser.writer && browser.writer === server.writer && browser.edit <= server.edit;
     const wasThere = browser.saved && browser.base <= server.base;
-    return isThere || wasThere ? server : { ...browser, writer: browser.writer || crypto.randomUUID(), saved: false };
+    return isThere || wasThere ? server : { ...browser, writer: browser.writer || randomId(), saved: false };
   }
 
   const drafts = Object.fromEntries(Object.keys(languages).map((id) => [id, open(id)]));
@@ -163,7 +165,7 @@ export function makeDrafts({ name, languages, language, sourceBytesMax, url, fie
     const isNewest = includes(here(id) ?? next, draft);
     const { text, stated } = isNewest ? next : draft;
     const other = { text, stated };
-    const stays = isNewest ? { ...draft, tabs: withEdit({ ...next.tabs, ...draft.tabs }), writer: crypto.randomUUID(), edit: 1 } : next;
+    const stays = isNewest ? { ...draft, tabs: withEdit({ ...next.tabs, ...draft.tabs }), writer: randomId(), edit: 1 } : next;
     const before = stays.before.filter((each) => each !== draft.other); // the other tab went on typing
     follow(id, { ...stays, other, before: [...before, other], saved: false });
     if (!isNewest) return;
@@ -219,7 +221,7 @@ export function makeDrafts({ name, languages, language, sourceBytesMax, url, fie
       if (isSame(draft, { text, stated })) return;
       // A tab that hasn't seen this browser's newest edit becomes a new writer.
       const browser = here(id);
-      if (!(browser ? isSameEdit(browser, draft) : draft.own)) Object.assign(draft, { writer: crypto.randomUUID(), edit: 0, own: true });
+      if (!(browser ? isSameEdit(browser, draft) : draft.own)) Object.assign(draft, { writer: randomId(), edit: 0, own: true });
       Object.assign(draft, { text, stated, edit: draft.edit + 1, tabs: withEdit(draft.tabs), saved: false, touched: true });
       store(id);
       sendSoon(id, SOON);

@@ -2,13 +2,14 @@
 import { EditorView, basicSetup } from "codemirror";
 import { Compartment, EditorState, Prec, Transaction } from "@codemirror/state";
 import { keymap } from "@codemirror/view";
-import { indentWithTab, isolateHistory } from "@codemirror/commands";
-import { HighlightStyle, indentUnit, syntaxHighlighting } from "@codemirror/language";
+import { isolateHistory } from "@codemirror/commands";
+import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter, setDiagnostics, lintKeymap } from "@codemirror/lint";
 import { java } from "@codemirror/lang-java";
 import { python } from "@codemirror/lang-python";
 import { go } from "@codemirror/lang-go";
 import { tags } from "@lezer/highlight";
+import { typing } from "./typing.js";
 
 const languages = {
   java: { support: java, unit: "    " },
@@ -65,7 +66,7 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
   const speaks = new Compartment();
   const languageOf = (id) => [
     languages[id].support(),
-    indentUnit.of(languages[id].unit),
+    typing(languages[id].unit),
     EditorState.tabSize.of(4),
     EditorView.contentAttributes.of({ tabindex: "0", "aria-label": `${id === "text" ? "Text" : `Code in ${id}`}. Escape, then Tab leaves the editor.` }),
   ];
@@ -77,7 +78,7 @@ export function makeEditor({ host, nonce, language, text, keys, onChange, key = 
         Prec.highest(keymap.of(keys)),
         basicSetup,
         EditorState.readOnly.of(locked(name)),
-        keymap.of([...lintKeymap, indentWithTab]),
+        keymap.of(lintKeymap),
         speaks.of(languageOf(id)),
         lintGutter(),
         syntaxHighlighting(colors),

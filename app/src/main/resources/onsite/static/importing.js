@@ -9,12 +9,21 @@ document.addEventListener("submit", async (event) => {
   event.preventDefault();
   const trouble = byId("trouble");
   trouble.hidden = true;
+  const { files: [file], dataset: limits } = byId("file");
+  const isPackage = /\.(apkg|colpkg)$/i.test(file.name);
+  if (file.size > Number(isPackage ? limits.packageBytesMax : limits.bytesMax)) {
+    trouble.textContent = isPackage ? limits.packageTooLarge : limits.tooLarge;
+    trouble.hidden = false;
+    return;
+  }
+  const query = new URLSearchParams(new FormData(form));
+  query.set("name", file.name);
   event.submitter.disabled = true;
   try {
-    const response = await fetch(`/import?${new URLSearchParams(new FormData(form))}`, {
+    const response = await fetch(`/import?${query}`, {
       method: "POST",
       headers: { Accept: "text/html", "Content-Type": "application/octet-stream" },
-      body: byId("file").files[0],
+      body: file,
     });
     if (!response.ok && response.status !== 422) throw new Error(`Onsite returned status ${response.status}`);
     takeParts(await response.text(), ["imported"]);

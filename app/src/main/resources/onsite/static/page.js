@@ -100,11 +100,22 @@ document.addEventListener("click", (event) => {
   else if (button.matches("[data-copy]")) copy(button);
 });
 
+function copyOnPlainHttp(text) {
+  const fill = (event) => {
+    event.clipboardData.setData("text/plain", text);
+    event.preventDefault();
+  };
+  document.addEventListener("copy", fill);
+  const copied = document.execCommand("copy");
+  document.removeEventListener("copy", fill);
+  if (!copied) throw new Error("not copied");
+}
+
 async function copy(button) {
   const source = document.getElementById(button.dataset.copy);
   const text = source?.value ?? source?.textContent ?? ""; // a text area keeps edits in its value
   try {
-    await navigator.clipboard.writeText(text);
+    await (navigator.clipboard?.writeText(text) ?? copyOnPlainHttp(text));
     say("Copied");
     const words = button.querySelector(".words");
     if (words && !words.dataset.before) {

@@ -1,7 +1,9 @@
-// Puts a chosen file into the text area, in whatever encoding a spreadsheet saved it.
+// Puts a chosen file into the text area, in whatever encoding a spreadsheet saved it, and keeps the preview up to date.
+import { takeParts } from "./page.js";
+
 function decode(bytes) {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder("utf-16be").decode(bytes);
+  if ((bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] !== 0 && bytes[1] === 0)) return new TextDecoder("utf-16le").decode(bytes);
+  if ((bytes[0] === 0xfe && bytes[1] === 0xff) || (bytes[0] === 0 && bytes[1] !== 0)) return new TextDecoder("utf-16be").decode(bytes);
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
@@ -9,8 +11,47 @@ function decode(bytes) {
   }
 }
 
-const file = document.getElementById("file");
+const byId = (id) => document.getElementById(id);
+const form = byId("importing");
+const file = byId("file");
+let latest = 0;
+
+function complain(sentence) {
+  byId("trouble").textContent = sentence;
+  byId("trouble").hidden = sentence === "";
+}
+
+function fits(blob) {
+  const small = blob.size <= Number(file.dataset.bytesMax);
+  complain(small ? "" : file.dataset.tooLarge);
+  return small;
+}
+
+async function refresh() {
+  const mine = ++latest;
+  const body = new URLSearchParams(new FormData(form));
+  body.set("preview", "1");
+  try {
+    const response = await fetch("/applications/import", { method: "POST", headers: { Accept: "text/html" }, body });
+    const html = await response.text();
+    if (mine !== latest) return;
+    const focused = document.activeElement.id;
+    takeParts(html, ["preview"]);
+    byId(focused)?.focus();
+  } catch {
+    complain("Onsite couldn’t update the preview. Choose Preview to try again.");
+  }
+}
+
 file.closest(".field").hidden = false;
 file.addEventListener("change", async () => {
-  if (file.files.length > 0) document.getElementById("table").value = decode(new Uint8Array(await file.files[0].arrayBuffer()));
+  if (file.files.length === 0 || !fits(file.files[0])) return;
+  byId("table").value = decode(new Uint8Array(await file.files[0].arrayBuffer()));
+  byId("preview").replaceChildren(); // its choices were about another table
+});
+form.addEventListener("change", (event) => {
+  if (event.target.matches("select")) refresh();
+});
+form.addEventListener("submit", (event) => {
+  if (!fits(new Blob([byId("table").value]))) event.preventDefault();
 });

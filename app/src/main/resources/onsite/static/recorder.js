@@ -1,4 +1,6 @@
 // Sends the candidate's voice to Onsite twice a second, as plain samples with their time.
+export const NEEDS_HTTPS = "Browsers only allow the microphone over HTTPS, and this server uses plain HTTP.";
+
 const BLOCK_MILLIS = 100;
 const BLOCKS = 5; // browsers send at most 64 KB from a page that closes, and drafts need most of that
 const DRIFT_MAX = 700;

@@ -1,7 +1,7 @@
 // A clock that counts down, and a recording that only this page can play. Onsite transcribes it if it can.
 import { say } from "./page.js";
 import { localVoice, read, stopReading } from "./aloud.js";
-import { clockOffset, record as transcribe } from "./recorder.js";
+import { NEEDS_HTTPS, clockOffset, record as transcribe } from "./recorder.js";
 
 const byId = (id) => document.getElementById(id);
 const SECONDS = Number(byId("rehearsal").dataset.seconds);
@@ -73,7 +73,7 @@ async function begin() {
     try {
       recorder = await record();
     } catch {
-      complain("Onsite can’t use your microphone. Allow it in your browser, or practice without recording.");
+      complain(isSecureContext ? "Onsite can’t use your microphone. Allow it in your browser, or practice without recording." : NEEDS_HTTPS);
     }
   }
   byId("record").disabled = true;

@@ -2,7 +2,7 @@
 // A tab that records goes on by itself on every page of the round, and after a reload.
 import { fetchPage, keep, kept } from "./page.js";
 import { NO_VOICE, isReading, read, stopReading } from "./aloud.js";
-import { clockOffset, record } from "./recorder.js";
+import { NEEDS_HTTPS, clockOffset, record } from "./recorder.js";
 
 const byId = (id) => document.getElementById(id);
 const bar = byId("voice");
@@ -33,6 +33,7 @@ function show(on, text) {
 }
 
 async function start() {
+  if (!isSecureContext) return tell(NEEDS_HTTPS);
   // The model may have arrived since this page was loaded.
   if (!button.dataset.ready && !(await controls()).includes("data-ready")) {
     byId("voice-state").replaceChildren(byId("voice-missing").content.cloneNode(true));

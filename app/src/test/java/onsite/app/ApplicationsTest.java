@@ -516,6 +516,52 @@ class ApplicationsTest {
     }
 
     @Test
+    void aPreviewAddsNothingAndOnlyWhatItShowedIsAdded() throws Exception {
+        String table = "Company,Status\nAcme,Wishlist\n";
+        String preview =
+                api.form("/applications/import", Map.of("table", table, "preview", "1")).body();
+        String seen = preview.replaceFirst("(?s).*name=\"add\" value=\"(\\w+)\".*", "$1");
+
+        assertThat(
+                        api.form(
+                                        "/applications/import",
+                                        Map.of("table", table + "Meta,Offer", "add", seen))
+                                .body())
+                .contains("Nothing was added yet");
+        assertThat(body("/applications")).doesNotContain("Acme");
+
+        assertThat(api.form("/applications/import", Map.of("table", table, "add", seen)).body())
+                .contains("Added 1 saved job.");
+        assertThat(column("saved")).containsExactly("Acme");
+        assertThat(body("/applications"))
+                .contains("Apply to Acme")
+                .doesNotContain("1 open application");
+    }
+
+    @Test
+    void thePagesForImportsStateTheirLimitsAndTakeCards() throws Exception {
+        assertThat(body("/applications/import")).contains("Up to 5 MB and 10,000 rows");
+        for (String large : List.of("x".repeat(5_000_001), ",".repeat(5_300_000))) {
+            assertThat(api.form("/applications/import", Map.of("table", large)).body())
+                    .contains("larger than 5 MB, the limit for a table");
+        }
+        assertThat(body("/import")).contains("up to 2 GB", "up to 10,000 cards");
+        assertThat(api.post("/import", "#separator:tab\nWhy?\tBecause.").body())
+                .contains("Added 1 card.");
+        assertThat(body("/cards")).contains("Why?");
+    }
+
+    @Test
+    void noDownloadHasAPathOfThisMachine() throws Exception {
+        date(apply("Acme"), "Acme", "interview", 3);
+        for (String download : List.of("/export.json", "/applications.ics")) {
+            assertThat(body(download))
+                    .contains("Acme")
+                    .doesNotContain(home.toString(), Path.of("").toAbsolutePath().toString());
+        }
+    }
+
+    @Test
     void aPastedTableIsAddedOnceOrKeptWithItsMistakes() throws Exception {
         String table =
                 "Company\tStatus\tDate applied\nAcme\tOn-site\tOct 5\nStripe\t\t11/03/2026\n";

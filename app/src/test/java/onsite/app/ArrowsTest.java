@@ -58,6 +58,7 @@ class ArrowsTest {
 
     private static final Set<String> SHARED =
             Set.of(
+                    "anki",
                     "command",
                     "desk",
                     "drawing",
@@ -387,6 +388,8 @@ class ArrowsTest {
                 .doNotHaveSimpleName("AnkiPackage") // these two write a database of Anki's
                 .and()
                 .doNotHaveSimpleName("AnkiHistory")
+                .and()
+                .haveNameNotMatching(".*\\.anki\\.PackageFile.*") // and this reads one
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.sql..", "javax.sql..", "org.jdbi..", "org.flywaydb..")

@@ -187,6 +187,18 @@ class CodingRoundTest {
     }
 
     @Test
+    void aMenuIsGoneOnceTheInterviewerSaysSomethingNewer() throws Exception {
+        String round = round();
+        String menu = "data-parts=\"talk-log clarify\" data-focus=\"answer-";
+        say(round, "Is it sorted, with duplicates?");
+        assertThat(page(round).split("class=\"answering\"", -1)[0]).contains(menu);
+
+        say(round, "Is the array sorted?");
+
+        assertThat(page(round).split("class=\"answering\"", -1)[0]).doesNotContain(menu);
+    }
+
+    @Test
     void theNameOfATechniqueDoesNotMakeNonsenseAnApproach() throws Exception {
         String cake =
                 "I will bake the prefix into a cake and then the suffix rides a bicycle to the"

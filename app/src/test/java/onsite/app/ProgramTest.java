@@ -114,8 +114,7 @@ class ProgramTest {
         assertThat(json.at("/complexity/stated").textValue()).isEqualTo("2^n");
         assertThat(json.at("/complexity/statement").textValue()).isEqualTo("refuted");
         assertThat(text.exit()).isZero();
-        assertThat(text.out())
-                .contains("  ✗ You said O(2^n): refuted.", "  Space complexity, including input");
+        assertThat(text.out()).contains("  ✗ You said O(2^n): refuted.", "  Extra memory: ");
         assertRefused(
                 run("judge", "--complexity", "n!", file),
                 "'n!' isn't a complexity that Onsite knows. Use one of 1, log n, n, n log n, n^2,");

@@ -85,7 +85,8 @@ class ThreadingKataTest {
 
         assertThat(page)
                 .contains("Lost update", "T1 overwrites what T2 wrote", "still has 0")
-                .contains("Line 6 reads 0", "Line 6 writes 1", "returns 1 instead of 2");
+                .contains("Line 6 reads 0", "Line 6 writes 1", "returns 1 instead of 2")
+                .contains("Broken promise", "Count: total includes every call to hit");
         assertThat(api.get(PAGE).body()).contains("Lost update");
         assertThat(actual).contains("T2, line 6: writes hits: 1");
     }

@@ -5,6 +5,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.regex.Pattern;
@@ -33,7 +35,42 @@ final class ApplyingTest {
         page.getByLabel("Date", new Page.GetByLabelOptions().setExact(true))
                 .first()
                 .fill(LocalDate.now(ZoneId.systemDefault()).plusDays(days).toString());
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Save")).click();
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Save").setExact(true))
+                .click();
+    }
+
+    @Test
+    void aTableIsPreviewedAndCorrectedBeforeItIsAdded(Stage stage) {
+        try (Visit visit = stage.visit()) {
+            Page page = visit.expectRefusals().open("/applications/import").page();
+            String table =
+                    "Firma;Stelle;Stand\nMüller;SRE;Absage\nLarkspur;SRE;Withdrawn\nTotal: 2;;\n";
+            page.getByLabel("Or choose a file")
+                    .setInputFiles(
+                            new FilePayload(
+                                    "jobs.csv",
+                                    "text/csv",
+                                    table.getBytes(StandardCharsets.UTF_16)));
+            assertThat(page.getByLabel("Your applications")).hasValue(table);
+            visit.button("Preview").click();
+            Locator preview = page.locator("#preview");
+            assertThat(preview).containsText("No column is called");
+
+            page.getByLabel("Firma").selectOption("company");
+            assertThat(preview).containsText("Skipped line 4");
+            page.getByLabel("Stand").selectOption("status");
+            assertThat(preview).containsText("Line 2, Stand: Onsite doesn't know");
+            assertThat(page.getByLabel("Withdrawn", new Page.GetByLabelOptions().setExact(true)))
+                    .hasValue("withdrawn");
+            page.getByLabel("Absage").selectOption("rejected");
+            assertThat(preview.locator("tbody tr").first()).containsText("Rejected after applying");
+            visit.seeNoBarrier("the preview");
+            visit.button("Add 2 applications").click();
+
+            assertThat(page.locator("main")).containsText("Added 2 applications.");
+            link(page, "See your board");
+            assertThat(page.locator("#board")).containsText("Müller");
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Page;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -61,6 +62,37 @@ class GroupTest {
             page.locator(".tasks a", new Page.LocatorOptions().setHasText("Ines")).click();
             assertThat(page.locator("h1")).hasText("Ines");
             visit.seeNoBarrier("a member");
+        }
+    }
+
+    @Test
+    void theEditorAndCopyingWorkOnPlainHttp(Stage stage, @TempDir Path home) throws IOException {
+        String database = TestPostgreSql.newDatabase();
+        String first;
+        try (Store store = Store.open(database)) {
+            first = store.tickets().invite(Optional.empty(), Role.ADMINISTRATOR, "", Instant.now());
+        }
+        try (Onsite onsite = Onsite.onPlainHttp(home, database);
+                Visit visit = stage.visit(onsite)) {
+            Page page = visit.open("/join/" + first).page();
+            assertEquals(false, page.evaluate("isSecureContext"));
+            join(visit, "Mara");
+
+            visit.open("/people");
+            page.getByLabel("Who do you want to invite?").fill("Ines");
+            visit.button("Create invitations").click();
+            String link = page.locator("#secret").textContent();
+            page.locator("[data-copy=secret]").click();
+            assertThat(page.locator("#said")).hasText("Copied");
+
+            visit.openProblem("two-sum").editor().click();
+            page.keyboard().press("Control+a");
+            page.keyboard().press("Backspace");
+            page.keyboard().type("// ");
+            page.keyboard().press("Control+v");
+            assertThat(page.locator("#saved")).hasText("Saved");
+            page.reload();
+            assertThat(visit.editor()).hasText("// " + link);
         }
     }
 

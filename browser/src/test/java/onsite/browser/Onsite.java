@@ -4,6 +4,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,17 @@ final class Onsite implements AutoCloseable {
     /// @param database see [onsite.testing.TestPostgreSql]
     static Onsite forGroup(Path home, String database) {
         return start(home, 0, Map.of("ONSITE_DATABASE", database, "ONSITE_GROUP", "Backend 2027"));
+    }
+
+    /// A group's server at `http://onsite.test`, which only the browsers of the [Stage] resolve.
+    static Onsite onPlainHttp(Path home, String database) throws IOException {
+        int port;
+        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        String address = "http://onsite.test:" + port;
+        Map<String, String> group = Map.of("ONSITE_DATABASE", database, "ONSITE_ADDRESS", address);
+        return new Onsite(start(home, port, group).process, address);
     }
 
     private static Onsite start(Path home, int port, Map<String, String> variables) {

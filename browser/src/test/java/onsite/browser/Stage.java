@@ -33,6 +33,8 @@ public final class Stage implements ParameterResolver, AutoCloseable {
                     "--disable-background-networking",
                     "--disable-component-update",
                     "--disable-sync",
+                    // a host that browsers don't trust as they trust localhost
+                    "--host-resolver-rules=MAP onsite.test 127.0.0.1",
                     // a microphone that beeps
                     "--use-fake-device-for-media-stream",
                     "--use-fake-ui-for-media-stream");

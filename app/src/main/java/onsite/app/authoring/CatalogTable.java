@@ -17,7 +17,6 @@ import onsite.exercise.Difficulty;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
-import onsite.exercise.Verdict;
 
 /// What is in the catalog, for authors: how many problems there are of each category and
 /// difficulty, which of them cover the guide's algorithms, and which are on well-known lists.
@@ -74,7 +73,7 @@ public final class CatalogTable {
     /// The problem with this number, or its name and the problem that is most like it.
     private String named(int number) {
         String alias = "LeetCode " + number;
-        Optional<String> there = withAlias(alias, 1);
+        Optional<String> there = first(problem -> problem.aliases().contains(alias));
         String name =
                 lists.stream()
                         .flatMap(list -> list.missing().stream())
@@ -85,18 +84,14 @@ public final class CatalogTable {
         return there.orElseGet(() ->
                 "not yet: "
                         + name
-                        + withAlias(alias, 2).map(close -> " (similar: " + close + ")").orElse(""));
+                        + first(problem -> problem.similarTo().contains(alias))
+                                .map(close -> " (similar: " + close + ")")
+                                .orElse(""));
     }
 
-    /// @param numbers how many of a problem's numbers count; the first is its own, and others
-    ///   belong to similar problems
-    private Optional<String> withAlias(String alias, int numbers) {
+    private Optional<String> first(Predicate<Problem> wanted) {
         return catalog.problems().values().stream()
-                .filter(problem ->
-                        problem.aliases().stream()
-                                .filter(each -> each.startsWith("LeetCode "))
-                                .limit(numbers)
-                                .anyMatch(alias::equals))
+                .filter(wanted)
                 .map(problem -> "`" + problem.slug() + "`")
                 .findFirst();
     }
@@ -115,7 +110,7 @@ public final class CatalogTable {
     private static void solutions(StringBuilder text, Problem problem) {
         List<PackagedSubmission> accepted =
                 PackagedSubmission.list(problem.directory()).stream()
-                        .filter(submission -> submission.expected() == Verdict.ACCEPTED)
+                        .filter(PackagedSubmission::solvesEverything)
                         .toList();
         text.append("| `").append(problem.slug()).append("` |");
         for (Language language : Language.values()) {

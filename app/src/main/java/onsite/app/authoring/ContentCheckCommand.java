@@ -12,12 +12,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import onsite.app.command.Surroundings;
 import onsite.app.submissions.SharedWorkshop;
 import onsite.app.terminal.BadInput;
 import onsite.app.terminal.Exit;
 import onsite.app.terminal.ProgressLine;
+import onsite.catalog.Catalog;
 import onsite.catalog.Diagnostic;
+import onsite.catalog.ProblemLinks;
 import onsite.exercise.CheckDepth;
 import onsite.exercise.ExerciseId;
 import onsite.judge.verify.Mutant;
@@ -212,8 +215,11 @@ public final class ContentCheckCommand implements Callable<Integer> {
     ///
     /// @return in how many files
     private int showGuide() {
+        Catalog catalog = surroundings.catalog();
         Map<Path, List<String>> wrong =
-                surroundings.catalog().guideDiagnostics().stream()
+                Stream.concat(
+                                catalog.guideDiagnostics().stream(),
+                                ProblemLinks.mistakes(catalog).stream())
                         .collect(
                                 Collectors.groupingBy(
                                         Diagnostic::file,

@@ -33,6 +33,6 @@
     @endfor</ul>
   </section>
   @endif
-  <p class="hint-line"><a href="/cards.apkg" download>Download all cards for Anki</a>, with your review history.</p>
+  <p class="hint-line"><a href="/import">Import cards from Anki</a>. <a href="/cards.apkg" download>Download all cards for Anki</a>, with your review history.</p>
 </div>
 `)

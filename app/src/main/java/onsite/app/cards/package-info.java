@@ -1,4 +1,5 @@
-/// Flashcards: reviewing them, writing them, and exporting them to Anki.
+/// Flashcards: reviewing them, writing them, and exporting them to Anki. `onsite.app.anki` imports
+/// them.
 ///
 /// A deck has the cards of one chapter, or those that the candidate wrote ([OwnCardPages]).
 /// `CardQueue` gets the decks to choose from, and decides which cards you see today, and how many

@@ -224,7 +224,7 @@ public final class ApplicationForm extends Form {
                 what -> date.map(day -> new Appointment(what, day, time, value(WORDS + row))));
     }
 
-    private static Reading<String> link(String text) {
+    static Reading<String> link(String text) {
         String link = text.contains(":/") ? text : "https://" + text;
         return Application.isLink(link)
                 ? Reading.of(link)

@@ -60,6 +60,9 @@ record ApplicationPage(Board board, Tracked application, Optional<LocalDate> pla
             return "You haven't heard from them in over a month. Companies that stay quiet this long"
                     + " rarely get back to you.";
         }
+        if (application.now().isOpen() && application.now().stage() == Stage.SAVED) {
+            return "You haven't applied yet. Reminders start once you do.";
+        }
         return application.now().isOpen() && application.now().stage() == Stage.SIGNED
                 ? "You signed. Congratulations!"
                 : "There's nothing to do right now.";

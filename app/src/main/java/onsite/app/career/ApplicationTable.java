@@ -1,10 +1,11 @@
 package onsite.app.career;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,77 +15,144 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import onsite.app.store.Applications.Listed;
 import onsite.app.store.Journal;
+import onsite.app.text.Csv.Row;
+import onsite.app.text.SizeLimit;
+import onsite.app.text.Text;
 import onsite.app.text.Words;
 import onsite.career.application.Application;
-import onsite.career.application.Appointment;
-import onsite.career.application.Outcome;
 import onsite.career.application.Stage;
-import onsite.career.typed.Reading;
 import onsite.catalog.text.Wording;
-import onsite.exercise.Identified;
 
-/// Many applications at once, from a spreadsheet. Each row is read like the form of an application.
-///
-/// The header names the columns, and those that Onsite doesn't know go into the notes. Without a
-/// header, the columns are company, role, date applied and link.
-final class ApplicationTable {
-    /// What people call each column.
-    private static final Map<String, Pattern> HEADERS =
-            Map.ofEntries(
-                    column("company", "company|companyname|employer|organi[sz]ation"),
-                    column("role", "role|position|title|job|jobtitle"),
-                    column("on", "applied|appliedon|dateapplied|applieddate|applicationdate|date"),
-                    column("stage", "stage|status"),
-                    column("link", "link|url|posting|job(link|url|posting)"),
-                    column("contact", "contact|contactname|recruiter"),
-                    column("email", "email|contactemail|recruiteremail"),
-                    column("notes", "notes?|comments?"),
-                    column("date", "interview|interviewdate|nextinterview"),
-                    column("time", "time|interviewtime"),
-                    column("date2", "offerdeadline"));
+/// Many applications at once, from a job tracker or a spreadsheet, and how each part of the table
+/// was understood. Every line is either an application, or named among the skipped ones.
+public final class ApplicationTable {
+    public static final SizeLimit SIZE = new SizeLimit(5, "a table", "Split it into several.");
+    public static final int ROWS_MAX = 10_000;
+    private static final int COLUMNS_MAX = 200;
+    private static final String NO_STATUS = "(empty)";
 
-    private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}]");
-    private static final Pattern BLANK = Pattern.compile("(?i)|-|n/a");
-    private static final List<String> USUAL = List.of("Company", "Role", "Applied", "Link");
-    private static final Pattern NUMERIC =
-            Pattern.compile("([0-9]{1,2})[/-]([0-9]{1,2})[/-]([0-9]{4}|[0-9]{2})");
+    /// @param example its first value; may be empty
+    public record ReadColumn(String name, Column column, String example) {}
 
-    /// How to read `03/12/2027`.
-    enum Order implements Identified {
-        MDY,
-        DMY
+    /// @param id of a [Status], or `skip`; empty if Onsite doesn't know
+    /// @param lines how many have it
+    public record ReadStatus(String text, String id, int lines) {
+        String label() {
+            return Status.withId(id).map(Status::label).orElse(id.isEmpty() ? "?" : "Leave out");
+        }
     }
 
-    private final LocalDate today;
-    private final List<String> header;
-    private final List<String> fields;
-    private final Optional<Order> order;
+    private final Sheet sheet;
+    private final Corrections corrections;
+    private final List<Column> columns = new ArrayList<>();
+    private final List<Integer> checkboxes;
+    private final Status withoutStatus;
+    private final List<String> dateCells;
+    private final TableDates dates;
+    private final Optional<String> refusal;
+    private final Map<String, ReadStatus> statuses = new LinkedHashMap<>();
+    private final Map<String, Integer> firstLines = new HashMap<>();
     private final List<Listed> listed = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
-    private final List<Csv.Row> skipped;
+    private final List<String> skipped = new ArrayList<>();
+    private int undated;
 
-    /// @param order empty to go by the dates that can only be read one way
-    ApplicationTable(String text, Optional<Order> order, LocalDate today) {
-        this.today = today;
-        List<Csv.Row> all = split(text);
-        int head = header(all);
-        List<Csv.Row> rows = all.subList(head + 1, all.size());
-        this.header = head < 0 ? USUAL : all.get(head).cells();
-        this.fields = header.stream().map(ApplicationTable::field).toList();
-        this.skipped = all.subList(0, Math.max(0, head));
-        this.order = order.or(() -> order(rows));
+    ApplicationTable(String text, Corrections corrections, LocalDate today) {
+        this.corrections = corrections;
+        Optional<String> unfit = unfit(text);
+        Sheet whole = Sheet.of(unfit.isPresent() ? "" : text, corrections.isFirstRowData());
+        unfit = unfit.or(() -> unfit(whole));
+        this.sheet = unfit.isPresent() ? Sheet.of("", false) : whole;
+        List<Column> guessed = sheet.columns();
+        List<Optional<Column>> chosen = sheet.names().stream().map(corrections::column).toList();
+        for (int i = 0; i < guessed.size(); i++) {
+            Column guess = guessed.get(i);
+            boolean taken = !guess.repeats() && chosen.contains(Optional.of(guess));
+            columns.add(chosen.get(i).orElse(taken ? Column.NOTES : guess));
+        }
+        this.checkboxes = indexes().filter(sheet::hasCheckboxes).toList();
+        // LinkedIn's list of saved jobs has no status.
+        boolean saved = sheet.has("saveddate|datesaved") && !columns.contains(Column.APPLIED);
+        this.withoutStatus = saved ? Status.SAVED : Status.APPLIED;
+        this.dateCells =
+                indexes().filter(i -> columns.get(i).isDate()).flatMap(sheet::cells).toList();
+        this.dates =
+                new TableDates(
+                        corrections
+                                .order()
+                                .or(() -> TableDates.order(dateCells))
+                                .or(() ->
+                                        Optional.of(TableDates.Order.MDY)
+                                                .filter(_ -> sheet.isFromLinkedIn())),
+                        today);
+        this.refusal = unfit.or(this::unfitColumns);
+        if (refusal.isEmpty()) {
+            readRows();
+        }
+    }
+
+    private Stream<Integer> indexes() {
+        return IntStream.range(0, columns.size()).boxed();
+    }
+
+    private static Optional<String> unfit(String text) {
+        if (text.getBytes(StandardCharsets.UTF_8).length > SIZE.bytes()) {
+            return Optional.of(SIZE.refusal("This text"));
+        }
+        return Optional.of("This isn't text. Save the spreadsheet as CSV first.")
+                .filter(_ -> text.indexOf(0) >= 0);
+    }
+
+    private static Optional<String> unfit(Sheet sheet) {
+        if (sheet.rows().size() > ROWS_MAX || sheet.names().size() > COLUMNS_MAX) {
+            return Optional.of(
+                    String.format(
+                            Locale.US,
+                            "This table has %,d rows and %,d columns. The limit is %,d rows and %d columns. %s",
+                            sheet.rows().size(),
+                            sheet.names().size(),
+                            ROWS_MAX,
+                            COLUMNS_MAX,
+                            SIZE.advice()));
+        }
+        return Optional.of("There are no applications in this text. Put one on each line.")
+                .filter(_ -> sheet.rows().isEmpty());
+    }
+
+    private Optional<String> unfitColumns() {
+        if (lacksCompany()) {
+            return Optional.of(
+                    "No column is called \"Company\". Which of these holds the company name: %s?"
+                            .formatted(Text.cut(String.join(", ", sheet.names()), 200)));
+        }
+        return columns.stream()
+                .filter(each -> !each.repeats() && Collections.frequency(columns, each) > 1)
+                .findFirst()
+                .map(each ->
+                        "Two columns are set to \"" + each.label() + "\". Change one of them.");
+    }
+
+    private void readRows() {
+        sheet.above().forEach(row -> skip(row, "it's above the header"));
         // One row with an empty cell too many may have a comma in its text. All of them don't.
         boolean alike =
-                rows.size() > 1
-                        && rows.stream().map(row -> row.cells().size()).distinct().count() == 1;
-        for (Csv.Row row : rows) {
-            List<String> extra = row.cells().stream().skip(header.size()).toList();
+                sheet.rows().size() > 1
+                        && sheet.rows().stream().map(row -> row.cells().size()).distinct().count()
+                                == 1;
+        for (Row row : sheet.rows()) {
+            List<String> extra = row.cells().stream().skip(columns.size()).toList();
+            if (sheet.header().filter(it -> it.cells().equals(row.cells())).isPresent()) {
+                continue;
+            }
+            if (Sheet.isAnotherHeader(row)) {
+                complain(row, "A table with other columns starts here. Import it separately.");
+                return;
+            }
             if (row.open()) {
                 complain(row, "A quote opens here and never closes. Close it, or remove it.");
             } else if (!extra.isEmpty() && !(alike && extra.stream().allMatch(String::isEmpty))) {
@@ -93,187 +161,139 @@ final class ApplicationTable {
                         "It has %s values for %s columns. %s"
                                 .formatted(
                                         row.cells().size(),
-                                        header.size(),
-                                        head < 0
+                                        columns.size(),
+                                        sheet.header().isEmpty()
                                                 ? "Add a first line that names the columns."
                                                 : "Remove the extra comma, or put quotes around text that has one."));
-            } else if (!row.cells().equals(header)) {
-                read(row);
-            }
-        }
-        if (text.indexOf(0) >= 0) {
-            problems.clear();
-            problems.add("This isn't text. Save the spreadsheet as CSV first.");
-        } else if (head < 0
-                && alike
-                && rows.getFirst().cells().size() > USUAL.size()
-                && !problems.isEmpty()) {
-            problems.clear();
-            problems.add(
-                    "No column is called \"Company\". Name the columns in the first line, in English.");
-        } else if (rows.isEmpty()) {
-            problems.add("There are no applications in this text. Put one on each line.");
-        }
-    }
-
-    /// Each names its line. Nothing can be added unless this is empty.
-    List<String> problems() {
-        return problems;
-    }
-
-    /// By the separator that gives the widest header, or else the most cells.
-    private static List<Csv.Row> split(String text) {
-        record Split(List<Csv.Row> rows, int columns, int cells) {}
-        return Stream.of('\t', ',', ';', '|')
-                .map(separator -> Csv.rows(text, separator))
-                .map(rows -> new Split(rows, columns(rows), fewestCells(rows)))
-                .max(Comparator.comparingInt(Split::columns).thenComparingInt(Split::cells))
-                .orElseThrow()
-                .rows();
-    }
-
-    private static int columns(List<Csv.Row> rows) {
-        int head = header(rows);
-        return head < 0 ? 0 : rows.get(head).cells().size();
-    }
-
-    private static int fewestCells(List<Csv.Row> rows) {
-        return rows.stream().mapToInt(row -> row.cells().size()).min().orElse(0);
-    }
-
-    private static Map.Entry<String, Pattern> column(String field, String names) {
-        return Map.entry(field, Pattern.compile(names));
-    }
-
-    private static int header(List<Csv.Row> rows) {
-        return IntStream.range(0, rows.size())
-                .filter(i ->
-                        rows.get(i).cells().stream()
-                                .map(ApplicationTable::field)
-                                .anyMatch("company"::equals))
-                .findFirst()
-                .orElse(-1);
-    }
-
-    /// Empty for a column that Onsite doesn't know.
-    private static String field(String name) {
-        String letters = letters(name);
-        return HEADERS.entrySet().stream()
-                .filter(each -> each.getValue().matcher(letters).matches())
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse("");
-    }
-
-    private static String letters(String text) {
-        return NO_LETTER.matcher(text.toLowerCase(Locale.ROOT)).replaceAll("");
-    }
-
-    private static Optional<Order> order(List<Csv.Row> rows) {
-        List<Order> orders =
-                rows.stream()
-                        .flatMap(row -> row.cells().stream())
-                        .map(NUMERIC::matcher)
-                        .filter(Matcher::matches)
-                        .flatMap(date ->
-                                Integer.parseInt(date.group(1)) > 12
-                                        ? Stream.of(Order.DMY)
-                                        : Integer.parseInt(date.group(2)) > 12
-                                                ? Stream.of(Order.MDY)
-                                                : Stream.empty())
-                        .distinct()
-                        .toList();
-        return orders.size() == 1 ? Optional.of(orders.getFirst()) : Optional.empty();
-    }
-
-    private String inOrder(String date) {
-        Matcher parts = NUMERIC.matcher(date);
-        if (order.isEmpty() || !parts.matches()) {
-            return date;
-        }
-        int month = order.get() == Order.MDY ? 1 : 2;
-        return String.format(
-                Locale.ROOT,
-                "%s%s-%02d-%02d",
-                parts.group(3).length() == 2 ? "20" : "",
-                parts.group(3),
-                Integer.parseInt(parts.group(month)),
-                Integer.parseInt(parts.group(3 - month)));
-    }
-
-    private void read(Csv.Row row) {
-        Map<String, String> values = new HashMap<>();
-        Map<String, String> columns = new LinkedHashMap<>();
-        List<String> notes = new ArrayList<>();
-        for (int i = 0; i < Math.min(header.size(), row.cells().size()); i++) {
-            String field = fields.get(i);
-            String cell = row.cells().get(i);
-            boolean known = !field.isEmpty() && columns.putIfAbsent(field, header.get(i)) == null;
-            if (BLANK.matcher(cell).matches()) {
-                continue;
-            }
-            if (known && !field.equals("notes")) {
-                values.put(field, field.matches("on|date2?") ? inOrder(cell) : cell);
+            } else if (Sheet.isSummary(row)) {
+                skip(row, "it looks like a total or a heading");
             } else {
-                notes.add(known || header.get(i).isEmpty() ? cell : header.get(i) + ": " + cell);
+                status(row).ifPresent(status -> read(row, status));
             }
         }
-        values.put("notes", String.join("\n", notes));
-        if (values.getOrDefault("contact", "").matches("[^\\s@]+@[^\\s@]+")
-                && !values.containsKey("email")) {
-            // Emails greet the contact by name.
-            values.put("email", values.remove("contact"));
-        }
-        values.putIfAbsent("on", today.toString());
-        if (values.containsKey("date") || values.containsKey("time")) {
-            values.put("next", Appointment.Kind.INTERVIEW.id());
-        }
-        if (values.containsKey("date2")) {
-            values.put("next2", Appointment.Kind.ANSWER.id());
-        }
-        ApplicationForm form = ApplicationForm.typed(values);
-        Optional<LocalDate> on = form.pastDay(today);
-        Application start =
-                form.read("stage", ApplicationTable::stage).orElse(Application.to("", ""));
-        form.read(start, today).ifPresent(each -> listed.add(new Listed(each, on.orElseThrow())));
-        Stream.concat(columns.keySet().stream(), Stream.of("company", "date", "notes"))
-                .distinct()
-                .filter(form::isWrong)
-                .forEach(field ->
-                        problems.add(
-                                "Line %s, %s: %s"
-                                        .formatted(
-                                                row.line(),
-                                                columns.getOrDefault(field, field),
-                                                form.problem(field))));
     }
 
-    private static Reading<Application> stage(String text) {
-        Application blank = Application.to("", "");
-        return switch (letters(text)) {
-            case "applied", "submitted", "waiting", "pending", "noresponse", "ghosted" ->
-                    Reading.of(blank);
-            case "screen",
-                    "screening",
-                    "phonescreen",
-                    "phoneinterview",
-                    "recruiterscreen",
-                    "recruitercall" ->
-                    Reading.of(blank.at(Stage.SCREEN));
-            case "onsite", "final", "finalround" -> Reading.of(blank.at(Stage.ONSITE));
-            case "offer", "offered" -> Reading.of(blank.at(Stage.OFFER));
-            case "signed" -> Reading.of(blank.at(Stage.SIGNED));
-            case "rejected" -> Reading.of(blank.ended(Outcome.REJECTED));
-            case "withdrawn", "withdrew" -> Reading.of(blank.ended(Outcome.WITHDRAWN));
-            default ->
-                    Reading.refuse(
-                            Wording.quoted(text)
-                                    + " isn't a stage. Use applied, phone screen, onsite, offer, signed, rejected or withdrawn.");
-        };
+    /// Empty if the line is left out.
+    private Optional<Status> status(Row row) {
+        List<Integer> from = indexes().filter(i -> columns.get(i) == Column.STATUS).toList();
+        String cells =
+                from.stream()
+                        .map(i -> Sheet.cell(row, i))
+                        .filter(cell -> !cell.isEmpty())
+                        .collect(Collectors.joining(" / "));
+        String text = cells.isEmpty() ? NO_STATUS : cells;
+        Optional<Status> read;
+        if (!from.isEmpty() && checkboxes.containsAll(from)) {
+            read = Optional.of(cells.matches("(?i)|no?|false") ? Status.SAVED : Status.APPLIED);
+        } else {
+            read = cells.isEmpty() ? Optional.of(withoutStatus) : Status.read(cells);
+        }
+        String id = corrections.status(text).or(() -> read.map(Status::id)).orElse("");
+        statuses.merge(
+                Corrections.key(text),
+                new ReadStatus(text, id, 1),
+                (first, _) -> new ReadStatus(first.text(), id, first.lines() + 1));
+        if (id.isEmpty()) {
+            problems.add(
+                    "Line %s, %s: Onsite doesn't know what %s means. Use applied, phone screen, onsite, offer, signed, rejected, withdrawn or saved."
+                            .formatted(
+                                    row.line(),
+                                    sheet.names().get(from.getFirst()),
+                                    Wording.quoted(text)));
+        } else if (id.equals(Corrections.SKIP)) {
+            skip(row, "you chose to skip this status");
+        }
+        return Status.withId(id);
     }
 
-    private void complain(Csv.Row row, String sentence) {
+    private void read(Row row, Status status) {
+        var line = new TableLine(sheet, columns, dates, row);
+        line.read(status, problems::add)
+                .ifPresent(each -> {
+                    Integer first = firstLines.putIfAbsent(key(each.application()), row.line());
+                    if (first != null) {
+                        skip(row, "line " + first + " has the same company and role");
+                        return;
+                    }
+                    listed.add(each);
+                    undated += line.hasDate() || status.stage() == Stage.SAVED ? 0 : 1;
+                });
+    }
+
+    private void complain(Row row, String sentence) {
         problems.add("Line " + row.line() + ": " + sentence);
+    }
+
+    private void skip(Row row, String reason) {
+        String text = Sheet.filled(row).collect(Collectors.joining(", ")).replace('\n', ' ');
+        skipped.add(
+                "Skipped line %s, \"%s\": %s.".formatted(row.line(), Text.cut(text, 60), reason));
+    }
+
+    /// Why no line was read.
+    public Optional<String> refusal() {
+        return refusal;
+    }
+
+    boolean lacksCompany() {
+        return !columns.isEmpty() && !columns.contains(Column.COMPANY);
+    }
+
+    /// Whether the first line could be a header as well as an application.
+    public boolean isHeaderUnsure() {
+        return sheet.isHeaderUnsure();
+    }
+
+    public boolean hasHeader() {
+        return sheet.header().isPresent();
+    }
+
+    public List<ReadColumn> columns() {
+        return indexes()
+                .map(i ->
+                        new ReadColumn(
+                                sheet.names().get(i),
+                                columns.get(i),
+                                Text.cut(sheet.cells(i).findFirst().orElse(""), 60)))
+                .toList();
+    }
+
+    public List<ReadStatus> statuses() {
+        return List.copyOf(statuses.values());
+    }
+
+    /// A date such as `03/12/2027`, if the table has one.
+    public Optional<String> ambiguousDate() {
+        return TableDates.ambiguous(dateCells);
+    }
+
+    /// `mdy`, `dmy`, or empty if nothing settles it.
+    public String order() {
+        return dates.order().map(TableDates.Order::id).orElse("");
+    }
+
+    public List<Listed> listed() {
+        return Collections.unmodifiableList(listed);
+    }
+
+    /// The lines that Onsite can't read, each with its fix.
+    public List<String> problems() {
+        return Collections.unmodifiableList(problems);
+    }
+
+    /// The lines that aren't applications, and the dates that Onsite had to assume.
+    public List<String> remarks() {
+        List<String> remarks = new ArrayList<>(skipped);
+        if (undated > 0) {
+            remarks.add(
+                    Words.count(undated, "application has", "applications have")
+                            + " no date, so Onsite uses today's.");
+        }
+        if (listed.stream().anyMatch(each -> each.hasMoved() && each.since().isEmpty())) {
+            remarks.add(
+                    "Stages after \"Applied\" count from today. To correct one, open the application and choose \"Fix a mistake\".");
+        }
+        return remarks;
     }
 
     /// Adds the applications, except for roles that are already on the board.
@@ -289,29 +309,35 @@ final class ApplicationTable {
                         .map(each -> name(each.application()))
                         .toList();
         List<String> sentences = new ArrayList<>();
-        sentences.add("Added " + Words.count(added.size(), "application", "applications") + ".");
-        if (added.stream().anyMatch(Listed::hasMoved)) {
-            sentences.add(
-                    "Stages after \"Applied\" count from today. To correct one, open the application and choose \"Fix a mistake\".");
-        }
+        sentences.add("Added " + count(added) + ".");
         if (!known.isEmpty()) {
             sentences.add(
                     "Already on your board, and not changed: " + String.join(", ", known) + ".");
         }
-        if (!skipped.isEmpty()) {
-            sentences.add(
-                    "Skipped "
-                            + Words.count(skipped.size(), "line", "lines")
-                            + " above the header.");
-        }
+        sentences.addAll(remarks());
         return sentences;
+    }
+
+    /// Such as `3 applications and 1 saved job`.
+    public String count() {
+        return count(listed);
+    }
+
+    private static String count(List<Listed> all) {
+        int saved =
+                (int) all.stream().filter(it -> it.application().stage() == Stage.SAVED).count();
+        String applications = Words.count(all.size() - saved, "application", "applications");
+        String jobs = Words.count(saved, "saved job", "saved jobs");
+        return saved == 0
+                ? applications
+                : saved == all.size() ? jobs : applications + " and " + jobs;
     }
 
     private static String key(Application application) {
         return name(application).toLowerCase(Locale.ROOT);
     }
 
-    private static String name(Application application) {
+    static String name(Application application) {
         return application.company()
                 + (application.role().isEmpty() ? "" : " (" + application.role() + ")");
     }

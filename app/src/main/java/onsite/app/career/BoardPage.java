@@ -55,8 +55,15 @@ final class BoardPage {
         return new BoardView(
                 changed.flatMap(this::changed),
                 board.all().isEmpty() ? Optional.empty() : Optional.of(next()),
-                (int) board.open().filter(each -> each.now().stage() != Stage.SIGNED).count(),
-                Stream.of(Stage.values()).map(this::column).toList(),
+                (int)
+                        board.open()
+                                .map(each -> each.now().stage())
+                                .filter(stage -> stage != Stage.SAVED && stage != Stage.SIGNED)
+                                .count(),
+                Stream.of(Stage.values())
+                        .map(this::column)
+                        .filter(each -> each.stage() != Stage.SAVED || !each.cards().isEmpty())
+                        .toList(),
                 board.all().stream()
                         .filter(each -> !each.now().isOpen())
                         .map(each ->
@@ -66,8 +73,8 @@ final class BoardPage {
                                                 + (board.role(each).isEmpty()
                                                         ? ""
                                                         : " (" + board.role(each) + ")"),
-                                        each.now().outcome(),
-                                        each.now().stage(),
+                                        new Status(each.now().stage(), each.now().outcome())
+                                                .label(),
                                         Dates.brief(each.since(), today),
                                         followUp(each)
                                                 .filter(FollowUp::due)
@@ -165,6 +172,20 @@ final class BoardPage {
 
     private Next nothingPlanned() {
         Optional<Tracked> signed = board.signed();
+        Optional<Tracked> saved =
+                board.open().filter(each -> each.now().stage() == Stage.SAVED).findFirst();
+        if (signed.isEmpty() && saved.isPresent()) {
+            return new Next(
+                    "Nothing due today",
+                    "",
+                    "Apply to " + saved.get().company(),
+                    "You saved this job, but haven't applied yet.",
+                    "Open " + saved.get().company(),
+                    address(saved.get().id()),
+                    "",
+                    "",
+                    "letter");
+        }
         return new Next(
                 "Nothing due today",
                 "",

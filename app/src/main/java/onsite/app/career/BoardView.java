@@ -3,7 +3,6 @@ package onsite.app.career;
 import java.util.List;
 import java.util.Optional;
 import onsite.career.application.Odds;
-import onsite.career.application.Outcome;
 import onsite.career.application.Stage;
 import onsite.exercise.interview.HiringProcess;
 
@@ -59,9 +58,9 @@ public record BoardView(
 
     public record Line(String what, String when, boolean due) {}
 
+    /// @param how such as `Rejected after onsite`
     /// @param due what to do about it today; may be empty
-    public record Ended(
-            String id, String company, Outcome outcome, Stage stage, String when, String due) {}
+    public record Ended(String id, String company, String how, String when, String due) {}
 
     /// @param to the next stage
     /// @param typical the usual odds, from 0 to 1

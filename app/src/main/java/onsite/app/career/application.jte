@@ -19,7 +19,9 @@
         !{boolean here = now.isOpen() && stage == now.stage(); boolean done = stage.compareTo(now.stage()) < 0;}
         <button name="to" value="${stage.id()}" aria-pressed="${String.valueOf(here)}" class="plain${done ? " done" : ""}">${Icons.of(here ? "circle-dot" : done ? "circle-check" : stage == now.stage() ? "circle-x" : "circle")}${stage.label()}</button>
       @endfor</div>
-      @if(now.isOpen())
+      @if(now.isOpen() && now.stage() == Stage.SAVED)
+      <p class="row hint-line">Click Applied once you've applied. Or close it: <button name="to" value="withdrawn">I won't apply</button></p>
+      @elseif(now.isOpen())
       <p class="row hint-line">Click a stage when you reach it. Or close it: <span class="row"><button name="to" value="rejected">They said no</button><button name="to" value="${now.stage() == Stage.OFFER ? "declined" : "withdrawn"}">${now.stage() == Stage.OFFER ? "I declined" : "I withdrew"}</button></span></p>
       @else<p><b>${now.outcome().label()}.</b> Click a stage to reopen it.</p>@endif
     </form>

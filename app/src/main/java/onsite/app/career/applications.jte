@@ -50,7 +50,7 @@
       @if(!view.ended().isEmpty())
       @template.web.fold(title = "Closed applications", note = String.valueOf(view.ended().size()), open = view.ended().stream().anyMatch(each -> !each.due().isEmpty()), content = @`
       <ul class="inside shortcuts">@for(var each : view.ended())
-        <li><a href="/applications/${each.id()}">${each.company()}</a> <span>@if(!each.due().isEmpty())<b>${each.due()} today.</b> @endif${each.outcome().label()} after ${each.stage() == onsite.career.application.Stage.APPLIED ? "applying" : each.stage().label().toLowerCase(Locale.ROOT)}, ${each.when()}</span></li>
+        <li><a href="/applications/${each.id()}">${each.company()}</a> <span>@if(!each.due().isEmpty())<b>${each.due()} today.</b> @endif${each.how()}, ${each.when()}</span></li>
       @endfor</ul>`)
       @endif
       @if(!view.odds().isEmpty())

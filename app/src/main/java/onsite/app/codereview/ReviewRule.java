@@ -118,7 +118,9 @@ final class ReviewRule {
     private static Optional<Flaw> flaw(PackagedSubmission each, Path file) {
         return switch (each.expected()) {
             case ACCEPTED ->
-                    Optional.of(Flaw.NONE).filter(_ -> file.endsWith(each.language().fileName()));
+                    Optional.of(Flaw.NONE)
+                            .filter(_ -> each.solvesEverything())
+                            .filter(_ -> file.endsWith(each.language().fileName()));
             case WRONG_ANSWER -> Optional.of(Flaw.WRONG);
             case TIME_LIMIT_EXCEEDED -> Optional.of(Flaw.SLOW);
             default -> Optional.empty();

@@ -7,7 +7,7 @@
 !{var review = view.review(); var outcome = review.outcome().orElseThrow(); String address = view.round().address(); boolean repairable = review.program().flaw() != Specimen.Flaw.NONE && !review.isRepaired();}
 @if(review.isRepaired() && !review.isProvenByFix())
 <h2 class="verdict v-ac">${Icons.of("check")}Repaired</h2>
-<p>You changed ${Words.count(review.changedLines(), "line", "lines")}, and it passes every test.</p>
+<p>You changed ${Words.count(review.changedLines(), "line", "lines")}, and the judge accepts it.</p>
 @template.web.diff(diff = review.change(), label = "Your repair", caption = "The lines that you changed")
 @elseif(repairing && !review.repair("fails").isEmpty())
 <h2 class="verdict v-wa">${Icons.of("x")}${review.repair("verdict")}</h2>

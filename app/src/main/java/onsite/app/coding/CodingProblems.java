@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 import onsite.app.desk.Feature;
 import onsite.app.practice.LazyContent;
 import onsite.app.practice.Listing;
@@ -74,7 +75,10 @@ public final class CodingProblems implements Feature {
         return new Exercise(
                 ExerciseId.problem(problem.slug()),
                 problem.name(),
-                problem.aliases(),
+                Stream.concat(
+                                problem.aliases().stream(),
+                                problem.similarTo().stream().map(task -> "Similar to " + task))
+                        .toList(),
                 problem.difficulty(),
                 problem.category().label(),
                 List.copyOf(topics),

@@ -177,7 +177,7 @@ public final class JudgeCommand implements Callable<Integer> {
         if (files.size() > 1) {
             throw new BadInput("Name one file. A solution to this problem is a single file.");
         }
-        Path file = files.getFirst();
+        Path file = SubmittedFiles.onlySource(files.getFirst());
         SourceFile source = SourceFile.read(file);
         Language spoken = source.language(language);
         Problem problem = problem(file);

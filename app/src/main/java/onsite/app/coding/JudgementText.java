@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import onsite.app.practice.Exercises;
 import onsite.app.terminal.Paint;
 import onsite.app.terminal.Terminal;
 import onsite.app.text.ComplexityWords;
@@ -25,6 +26,7 @@ import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
+import onsite.explorer.Interleaving;
 
 /// A judgement for a person at a terminal: the verdict in one line, the evidence under it, the most
 /// useful piece first.
@@ -64,6 +66,7 @@ public final class JudgementText {
                             .toList());
         }
         judgement.failure().ifPresent(failure -> text.failure(judgement, failure));
+        judgement.followUp().ifPresent(followUp -> text.followUp(judgement, followUp));
         if (isAdvice && !judgement.diagnostics().isEmpty()) {
             text.lines.add("");
             text.lines.add("  Advice");
@@ -163,11 +166,24 @@ public final class JudgementText {
         }
     }
 
+    private void followUp(Judgement judgement, Judgement.FollowUp followUp) {
+        lines.add("");
+        sentence("  ", "Follow-up: " + followUp.question(), paint::strong);
+        followUp.failure().ifPresent(failure -> failure(judgement, failure));
+    }
+
     private void failure(Judgement judgement, Failure failure) {
         if (judgement.verdict() == Verdict.COMPILE_ERROR && !judgement.diagnostics().isEmpty()) {
             return;
         }
         lines.add("");
+        if (submission.exercise().is(Exercises.KATA)) {
+            Interleaving order = Interleaving.read(failure).orElse(null);
+            if (order != null && order.account() != null) {
+                lines.addAll(KataFailureText.lines(failure.test(), order, order.account(), paint));
+                return;
+            }
+        }
         if (!failure.firstMessage().isBlank()) {
             Text.wrapped(failure.firstMessage(), Terminal.WIDTH - 2)
                     .forEach(line -> lines.add("  " + line));

@@ -2,6 +2,7 @@ package onsite.app.coding;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.command.Surroundings;
@@ -24,7 +25,8 @@ public final class ProblemFinder {
 
     /// @throws BadInput when there is none of that name, with the nearest there is
     public Problem bySlug(String slug) {
-        Optional<Problem> found = named(slug);
+        Optional<Problem> found =
+                named(slug).or(() -> slug.matches("\\d+") ? numbered(slug) : Optional.empty());
         if (found.isPresent()) {
             return found.get();
         }
@@ -48,6 +50,41 @@ public final class ProblemFinder {
                 .map(surroundings.content().resolve("problems")::resolve)
                 .filter(Files::isDirectory)
                 .map(this::inPackage);
+    }
+
+    /// In a numbered folder, a file such as `2.py` or `permutations.py` is one of its solutions.
+    private Optional<Problem> inName(String stem, String folder) {
+        boolean isTitled = NumberedName.alias(stem).isPresent() && !stem.matches("\\D*\\d+");
+        return isTitled || NumberedName.alias(folder).isEmpty()
+                ? named(stem).or(() -> numbered(stem))
+                : numbered(folder);
+    }
+
+    /// Empty if the name has no LeetCode number.
+    ///
+    /// @throws BadInput if no problem has that number
+    private Optional<Problem> numbered(String name) {
+        return NumberedName.alias(name).map(this::withAlias);
+    }
+
+    private Problem withAlias(String alias) {
+        Collection<Problem> all = surroundings.everything().catalog().problems().values();
+        String similar =
+                all.stream()
+                        .filter(problem -> problem.similarTo().contains(alias))
+                        .map(problem -> " A similar problem is " + problem.slug() + ".")
+                        .findFirst()
+                        .orElse("");
+        return all.stream()
+                .filter(problem -> problem.aliases().contains(alias))
+                .findFirst()
+                .orElseThrow(() ->
+                        new BadInput(
+                                "Onsite doesn't have "
+                                        + alias
+                                        + "."
+                                        + similar
+                                        + " To choose a problem, add --problem SLUG."));
     }
 
     /// @throws BadInput when the folder is no package, or a broken one
@@ -83,7 +120,8 @@ public final class ProblemFinder {
     }
 
     /// The problem whose package contains the file. Without a package, the problem that the file's
-    /// folder is named after, because `start` names it so.
+    /// folder is named after, because `start` names it so; or else the one whose LeetCode number or
+    /// slug is in the name of the file or its folder.
     Problem around(Path file) {
         Optional<Path> folder = packageOf(file);
         if (folder.isPresent()) {
@@ -94,7 +132,9 @@ public final class ProblemFinder {
                 parent == null || parent.getFileName() == null
                         ? ""
                         : parent.getFileName().toString();
+        String stem = String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
         return named(name)
+                .or(() -> inName(stem, name))
                 .orElseThrow(() ->
                         new BadInput("Which problem does " + file + " solve? Add --problem SLUG."));
     }

@@ -75,6 +75,8 @@ public final class ProblemPages implements Routes {
                         Statement.of(problem),
                         limits(problem.limits()),
                         companies(problem),
+                        problem.followUpTo().flatMap(house.catalog()::problem),
+                        solved ? house.catalog().followUps(problem.slug()) : List.of(),
                         language);
         Function<String, Html> part = name -> house.templates().part("coding/" + name, view);
         var editor =

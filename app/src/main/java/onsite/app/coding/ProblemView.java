@@ -1,6 +1,7 @@
 package onsite.app.coding;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.app.submissions.InputHelp;
 import onsite.app.submissions.ResultView;
@@ -12,12 +13,16 @@ import onsite.exercise.Problem;
 /// What the parts of the editor show of a coding problem.
 ///
 /// @param companies for which the guide indicates it
+/// @param known the problem that this one is a follow-up to
+/// @param followUps problems to offer; empty until this one is solved
 /// @param language that the editor opens with
 public record ProblemView(
         Problem problem,
         Statement statement,
         List<ResultView.Fact> limits,
         List<Company> companies,
+        Optional<Problem> known,
+        List<Problem> followUps,
         String language) {
 
     /// @param address of its problems

@@ -50,6 +50,13 @@ record SubmittedFiles(List<Path> given, String named) {
         return submission(exercise, SourceFile.language(Path.of(first), named), texts);
     }
 
+    /// The source file of a folder that has exactly one; otherwise the path itself.
+    static Path onlySource(Path path) {
+        List<Path> sources =
+                Files.isDirectory(path) ? inside(path, file -> isSource(name(file))) : List.of();
+        return sources.size() == 1 ? sources.getFirst() : path;
+    }
+
     /// Whether people get a whole program to change.
     static boolean isProgram(ExerciseId exercise) {
         return exercise.is(Exercises.SQUASH) || exercise.is(Exercises.ASSISTED);

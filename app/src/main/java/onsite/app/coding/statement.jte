@@ -1,6 +1,10 @@
 @import onsite.app.coding.ProblemView
 @param ProblemView view
 @template.coding.blocks(statement = view.statement(), usable = true)
+@if(view.known().isPresent() || !view.problem().similarTo().isEmpty())
+<p class="hint-line" id="similar">@if(view.known().isPresent())A follow-up to <a href="/problems/${view.known().get().slug().text()}">${view.known().get().name()}</a>. @endif@if(!view.problem().similarTo().isEmpty())Similar to ${String.join(" and ", view.problem().similarTo())}.@endif</p>
+@endif
+@template.submissions.offer(problems = view.followUps())
 <div class="folds">
   @template.web.fold(title = "Limits", content = @`<dl class="inside facts-list">@for(var limit : view.limits())<dt>${limit.name()}</dt><dd>${limit.value()}</dd>@endfor</dl>`)
   @template.web.fold(title = view.companies().isEmpty() ? "Topics" : "Topics and companies", id = "related", content = @`

@@ -26,9 +26,6 @@ public record SourceFile(Path path, ByteBuffer bytes) {
             if (Files.isDirectory(path)) {
                 throw new BadInput(path + " is a folder. Name the file with your solution.");
             }
-            if (!Files.exists(path)) {
-                throw new BadInput("There is no file " + path + ".");
-            }
             long size = Files.size(path);
             if (size > Submission.SOURCE_BYTES_MAX) {
                 throw new BadInput(
@@ -37,7 +34,7 @@ public record SourceFile(Path path, ByteBuffer bytes) {
             }
             return new SourceFile(path, ByteBuffer.wrap(Files.readAllBytes(path)));
         } catch (IOException e) {
-            throw new BadInput(path + " can't be read: " + e.getMessage() + ".", e);
+            throw InputFile.unreadable(path, e);
         }
     }
 

@@ -1,6 +1,7 @@
 package onsite.app.command;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -57,6 +58,12 @@ public record Surroundings(
         return Home.open(environment, userHome);
     }
 
+    /// Standard input, if a person types it.
+    public Optional<InputStream> keyboard() {
+        return Optional.of(System.in)
+                .filter(_ -> "terminal".equals(System.getProperty("onsite.in")));
+    }
+
     public ServerClient server() {
         return new ServerClient(terminal, environment, userHome, content);
     }
@@ -105,11 +112,10 @@ public record Surroundings(
 
     private SharedWorkshop asking(Supplier<WorkshopSettings> settings) {
         var waiver = new Waiver(this::home, environment);
-        boolean person = "terminal".equals(System.getProperty("onsite.in"));
         return new SharedWorkshop(
                 () -> open(settings.get().forOnePerson()),
                 waiver,
-                new SandboxQuestion(waiver, terminal, Optional.of(System.in).filter(_ -> person)));
+                new SandboxQuestion(waiver, terminal, keyboard()));
     }
 
     private WorkshopSettings settings() {

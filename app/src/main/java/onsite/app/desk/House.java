@@ -85,7 +85,7 @@ public record House(
                         journal.history()::find,
                         toolchains),
                 new DraftExchange(journal, clock),
-                results().with(done -> next.apply(person).after(done)),
+                results().with(done -> next.apply(person).after(done), catalog()::followUps),
                 () -> next.apply(person));
     }
 

@@ -4,16 +4,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import onsite.app.command.InputFile;
 import onsite.app.terminal.BadInput;
+import onsite.app.text.SizeLimit;
 import onsite.linearizability.History;
 import onsite.linearizability.Model;
 import onsite.linearizability.Operation;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads a history. docs/histories/README.md describes the format.
 final class HistoryFile {
+    private static final SizeLimit SIZE = new SizeLimit(100, "a history", "Record a shorter run.");
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
@@ -58,13 +60,10 @@ final class HistoryFile {
 
     private static List<String> text(Path file) {
         try {
-            return Files.readAllLines(file);
-        } catch (NoSuchFileException e) {
-            throw new BadInput("There is no file " + file + ".", e);
+            var bytes = ByteBuffer.wrap(InputFile.read(file, SIZE));
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString().lines().toList();
         } catch (CharacterCodingException e) {
             throw new BadInput(file + " isn't a text file in UTF-8.", e);
-        } catch (IOException e) {
-            throw new BadInput(file + " can't be read: " + e.getMessage() + ".", e);
         }
     }
 

@@ -15,6 +15,7 @@ import onsite.coach.mock.CodingEvidence.Attempt;
 import onsite.coach.mock.CodingEvidence.Tested;
 import onsite.coach.mock.TimeGoal;
 import onsite.exercise.Interview.Question;
+import onsite.exercise.Judgement;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.RoundType;
@@ -43,6 +44,7 @@ public record Conversation(
     private static final String PER_CALL =
             "What's the time per call, and how much space do you use?";
     private static final String PASSES = "Nice, that passes all the tests.";
+    private static final String WORKS = "That solves the problem as stated.";
 
     private static final int ANSWER_WORDS = 20;
 
@@ -97,6 +99,11 @@ public record Conversation(
                 .orElseThrow();
     }
 
+    /// The menu of a line. It's gone once the interviewer has said something newer.
+    public List<Choice> choicesOf(Line line) {
+        return line.equals(latest()) ? line.choices() : List.of();
+    }
+
     /// Whether the interviewer just asked "Did you mean …?" with this question first.
     public boolean asksBackWith(Choice choice) {
         return latest().choices().stream().limit(1).anyMatch(choice::equals);
@@ -140,7 +147,7 @@ public record Conversation(
                     .judgement(sent.id())
                     .flatMap(judgement ->
                             judgement.verdict() == Verdict.ACCEPTED
-                                    ? Optional.of(passes(round, item, sent))
+                                    ? Optional.of(passes(round, item, sent, judgement))
                                     : reactions.failure(judgement))
                     .ifPresent(
                             text -> lines.add(Line.theirs(sent.seq(), "on-" + sent.seq(), text)));
@@ -172,11 +179,16 @@ public record Conversation(
                 .orElse(Integer.MAX_VALUE);
     }
 
-    private static String passes(RoundState round, RoundItem item, RoundItem.Sent sent) {
+    private static String passes(
+            RoundState round, RoundItem item, RoundItem.Sent sent, Judgement judgement) {
+        Optional<String> followUp = judgement.followUp().map(Judgement.FollowUp::question);
         if (item.approaches().stream()
                 .noneMatch(each -> each.seq() < sent.seq() && item.isClear(each))) {
-            return PASSES
+            return (followUp.isPresent() ? WORKS : PASSES)
                     + " But I still don't know how it works, and I need to. Walk me through it.";
+        }
+        if (followUp.isPresent()) {
+            return WORKS + " Here's a follow-up: " + followUp.get();
         }
         return PASSES + (item.plan().type() == RoundType.CODING ? "" : " " + onward(round, item));
     }

@@ -159,7 +159,10 @@ record Reactions(Problem problem, RoundItem item) {
                                 + size())
                 .or(() ->
                         Optional.of("Right. Can you do better?")
-                                .filter(_ -> accepted.growth(expected).compareTo(expected) > 0));
+                                .filter(_ ->
+                                        accepted.isSlow()
+                                                || accepted.growth(expected).compareTo(expected)
+                                                        > 0));
     }
 
     TimeGoal goal() {

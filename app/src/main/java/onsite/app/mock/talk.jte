@@ -19,7 +19,7 @@
     <div class="${line.mine() ? "me" : line.byModel() ? "by-model" : line.equals(conversation.latest()) ? "latest" : null}" id="${line.id()}" tabindex="-1">
       <b>${line.speaker()}</b>
       <div class="prose">${line.text()}</div>
-      @for(var choice : line.choices())
+      @for(var choice : conversation.choicesOf(line))
       <form method="post" action="${view.address()}/ask" data-parts="talk-log clarify" data-focus="answer-${choice.number()}"><input type="hidden" name="item" value="${view.item()}"><input type="hidden" name="question" value="${choice.number()}"><button id="${conversation.asksBackWith(choice) ? "did-you-mean" : null}">${choice.question()}</button></form>
       @endfor
     </div>

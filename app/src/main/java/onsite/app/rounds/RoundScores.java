@@ -324,7 +324,8 @@ public final class RoundScores {
                 judgement.testsPassed(),
                 judgement.testsTotal(),
                 judgement.complexity().flatMap(MeasuredComplexity::measured),
-                reason(judgement));
+                reason(judgement),
+                judgement.followUp());
     }
 
     /// Why a submission failed, if no test shows that; otherwise empty.

@@ -3,14 +3,17 @@ package onsite.app.setup;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import onsite.app.anki.AnkiImport;
 import onsite.app.desk.House;
 import onsite.app.desk.PerPerson;
 import onsite.app.rounds.EventCheck;
@@ -18,19 +21,23 @@ import onsite.app.store.Archive;
 import onsite.app.store.DatabaseDown;
 import onsite.app.store.DiskFull;
 import onsite.app.store.Imported;
+import onsite.app.store.Journal;
 import onsite.app.store.StoreBusy;
 import onsite.app.store.StoreException;
+import onsite.app.text.SizeLimit;
 import onsite.app.web.Chrome;
 import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.app.web.Visitor;
 
 /// Everything that is kept, as one file: the same that `onsite export` writes, and `onsite import`
-/// reads.
+/// reads. The page for imports also takes cards from Anki.
 public final class ExportPages implements Routes {
     static final String PATH = "/export.json";
     private static final String IMPORT = "/import";
-    private static final long GROUP_BYTES_MAX = 200_000_000;
+    private static final String THIS_FILE = "This file";
+    private static final SizeLimit GROUP_SIZE =
+            new SizeLimit(200, "a group's server", "Import a smaller one.");
 
     private final House house;
 
@@ -47,7 +54,7 @@ public final class ExportPages implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, this::write);
-        routes.get(IMPORT, context -> show(context, Optional.empty(), ""));
+        routes.get(IMPORT, context -> show(context, Optional.empty(), List.of(), ""));
         routes.post(IMPORT, this::read);
     }
 
@@ -97,47 +104,62 @@ public final class ExportPages implements Routes {
 
     /// The page for imports.
     ///
-    /// @param report empty before an import, and if there is a complaint
-    public record ImportView(Optional<ImportReport> report, String complaint) {}
+    /// @param report empty before an import, if there is a complaint, and for a file from Anki
+    /// @param cards what a file from Anki added, in sentences
+    /// @param limit for an export
+    public record ImportView(
+            Optional<ImportReport> report, List<String> cards, String complaint, SizeLimit limit) {}
 
-    private void show(Context context, Optional<ImportReport> report, String complaint) {
+    private static SizeLimit limit(Context context) {
+        return Visitor.of(context).inGroup() ? GROUP_SIZE : Archive.SIZE;
+    }
+
+    private void show(
+            Context context, Optional<ImportReport> report, List<String> cards, String complaint) {
         house.show(
                 context,
                 "setup/import",
                 "Import your data",
                 Chrome.Section.NONE,
-                new ImportView(report, complaint));
+                new ImportView(report, cards, complaint, limit(context)));
     }
 
     /// The body is the file. To choose, the page sends it again with the keys of differences.
     private void read(Context context) throws IOException {
         long bytes = context.req().getContentLengthLong();
-        if (Visitor.of(context).inGroup() && (bytes < 0 || bytes > GROUP_BYTES_MAX)) {
+        if (Visitor.of(context).inGroup() && (bytes < 0 || bytes > GROUP_SIZE.bytes())) {
             throw new Refusal(
                     bytes < 0 ? 411 : 413,
                     "Nothing was imported",
-                    "A group's server takes files of up to %d MB, sent with their Content-Length."
-                            .formatted(GROUP_BYTES_MAX / 1_000_000));
+                    "A group's server takes files of up to %s, sent with their Content-Length."
+                            .formatted(GROUP_SIZE.words()));
         }
-        List<String> chosen = context.queryParams("replace");
-        var archive =
-                new Archive(house.store(), house.visit(context).journal(), EventCheck::complaint);
+        if (bytes > Archive.SIZE.bytes()) {
+            throw new Refusal(413, "Nothing was imported", Archive.SIZE.refusal(THIS_FILE));
+        }
         try {
-            Imported imported;
             synchronized (importing.of(house.visit(context))) {
-                imported =
-                        archive.read(
-                                context.bodyInputStream(),
-                                "This file",
-                                each -> chosen.contains(each.key()),
-                                house.now());
+                read(context, new BufferedInputStream(context.bodyInputStream()));
             }
-            show(context, Optional.of(new ImportReport(imported)), "");
         } catch (DatabaseDown | DiskFull | StoreBusy e) {
             throw e;
-        } catch (StoreException e) {
+        } catch (StoreException | AnkiImport.Refused e) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
-            show(context, Optional.empty(), String.valueOf(e.getMessage()));
+            show(context, Optional.empty(), List.of(), String.valueOf(e.getMessage()));
         }
+    }
+
+    private void read(Context context, BufferedInputStream in) throws IOException {
+        Journal journal = house.visit(context).journal();
+        if (AnkiImport.recognizes(in, Objects.requireNonNullElse(context.queryParam("name"), ""))) {
+            AnkiImport cards = AnkiImport.read(in, THIS_FILE, house.decks());
+            show(context, Optional.empty(), cards.addTo(journal, house.now()), "");
+            return;
+        }
+        List<String> chosen = context.queryParams("replace");
+        Imported imported =
+                new Archive(house.store(), journal, EventCheck::complaint)
+                        .read(in, THIS_FILE, each -> chosen.contains(each.key()), house.now());
+        show(context, Optional.of(new ImportReport(imported)), List.of(), "");
     }
 }

@@ -1,14 +1,15 @@
 package onsite.app.setup;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import onsite.app.anki.AnkiImport;
+import onsite.app.command.InputFile;
 import onsite.app.command.Surroundings;
 import onsite.app.rounds.EventCheck;
 import onsite.app.store.Archive;
@@ -17,6 +18,7 @@ import onsite.app.store.Imported;
 import onsite.app.store.Store;
 import onsite.app.terminal.BadInput;
 import onsite.app.terminal.Exit;
+import onsite.catalog.Decks;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,7 +27,10 @@ import picocli.CommandLine.Parameters;
 public final class ImportCommand implements Callable<Integer> {
     private final Surroundings surroundings;
 
-    @Parameters(paramLabel = "FILE", description = "a file from ./onsite export")
+    @Parameters(
+            paramLabel = "FILE",
+            description =
+                    "a file of up to 2 GB from ./onsite export; or from Anki, " + AnkiImport.LIMITS)
     private Path file = Path.of("");
 
     @Option(names = "--replace", description = "use the file's version of whatever differs")
@@ -45,7 +50,21 @@ public final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Store store = Store.open(surroundings.home().database());
-                InputStream in = Files.newInputStream(file)) {
+                var in = new BufferedInputStream(Files.newInputStream(file))) {
+            if (AnkiImport.recognizes(in, file.toString())) {
+                AnkiImport.read(in, file.toString(), Decks.read(surroundings.content()))
+                        .addTo(store.journal(), surroundings.clock().instant())
+                        .forEach(surroundings.terminal().out()::println);
+                return Exit.DONE;
+            }
+            if (file.toString().matches("(?i).*\\.[ct]sv")) {
+                throw new BadInput(
+                        file
+                                + " looks like a table. Use ./onsite applications for jobs, or ./onsite cards import for cards.");
+            }
+            if (Files.size(file) > Archive.SIZE.bytes()) { // before it's copied
+                throw new BadInput(Archive.SIZE.refusal(file.toString()));
+            }
             Imported imported =
                     new Archive(store, store.journal(), EventCheck::complaint)
                             .read(
@@ -55,10 +74,10 @@ public final class ImportCommand implements Callable<Integer> {
                                     surroundings.clock().instant());
             print(new ImportReport(imported));
             return Exit.DONE;
-        } catch (NoSuchFileException e) {
-            throw new BadInput("There is no file " + file + ".", e);
+        } catch (AnkiImport.Refused e) {
+            throw new BadInput(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new BadInput(file + " can't be read: " + e.getMessage() + ".", e);
+            throw InputFile.unreadable(file, e);
         }
     }
 

@@ -1,3 +1,4 @@
+@import onsite.app.anki.AnkiImport
 @import onsite.app.web.Chrome
 @import onsite.app.setup.ExportPages
 @import onsite.app.setup.ImportReport
@@ -11,13 +12,14 @@
     <p class="lead">Onsite adds what's missing here, and shows you where the file differs.</p>
   </header>
   <form id="importing" class="stack">
-    <div class="field"><label for="file">A file that you exported from Onsite</label><input type="file" id="file" accept=".json,application/json" required>@if(chrome.visitor().inGroup())<p class="hint-line">On your own computer, <code>./onsite export onsite.json</code> turns your data folder into such a file.</p>@endif</div>
+    <div class="field"><label for="file">A file that you exported from Onsite or Anki</label><input type="file" id="file" accept=".json,application/json,.apkg,.colpkg,.txt,.csv" required aria-describedby="limits" data-bytes-max="${view.limit().bytes()}" data-too-large="${view.limit().refusal("This file")}" data-package-bytes-max="${AnkiImport.PACKAGE.bytes()}" data-package-too-large="${AnkiImport.PACKAGE.refusal("This file")}"><p class="hint-line" id="limits">From Onsite, up to ${view.limit().words()}. From Anki, ${AnkiImport.LIMITS}.</p>@if(chrome.visitor().inGroup())<p class="hint-line">On your own computer, <code>./onsite export onsite.json</code> turns your data folder into such a file.</p>@endif</div>
     <div class="row"><button class="${view.report().isEmpty() ? "primary" : null} big">Import</button></div>
     <noscript><p class="notice warn">This page needs JavaScript. You can also run <code>./onsite import FILE</code>.</p></noscript>
   </form>
   <p class="notice bad" id="trouble" role="alert" hidden></p>
   <form id="imported" class="stack" tabindex="-1">
     @if(!view.complaint().isEmpty())<p class="notice bad" role="alert">${view.complaint()}</p>@endif
+    @if(!view.cards().isEmpty())<div class="notice stack" role="status"><ul class="plain-list">@for(var sentence : view.cards())<li>${sentence}</li>@endfor</ul><p><a href="/cards">See your cards</a></p></div>@endif
     @if(view.report().isPresent())
     !{var report = view.report().get();}
     <p class="notice ${report.differences().isEmpty() ? "" : "warn"}" role="status">${String.join(" ", report.sentences())}</p>

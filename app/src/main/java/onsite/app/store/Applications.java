@@ -126,11 +126,13 @@ public final class Applications {
 
     /// An application from a list.
     ///
-    /// @param on the day on which the person sent it
-    public record Listed(Application application, LocalDate on) {
+    /// @param on the day on which the person sent it, or saved it
+    /// @param since the day on which it reached its stage or ended, if the list says so
+    public record Listed(Application application, LocalDate on, Optional<LocalDate> since) {
         /// As it was on that day.
         private Application sent() {
-            return application.at(Stage.APPLIED).with(application.dates());
+            Stage first = application.stage() == Stage.SAVED ? Stage.SAVED : Stage.APPLIED;
+            return application.at(first).with(application.dates());
         }
 
         /// Whether something has happened since.
@@ -182,7 +184,7 @@ public final class Applications {
     private static List<Row> rows(SubmissionId id, Listed listed, Instant now) {
         Row sent = row(id, listed.sent(), Optional.of(listed.on()), now);
         return listed.hasMoved()
-                ? List.of(sent, row(id, listed.application(), Optional.empty(), now.plusMillis(1)))
+                ? List.of(sent, row(id, listed.application(), listed.since(), now.plusMillis(1)))
                 : List.of(sent);
     }
 

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import onsite.app.text.SizeLimit;
 import org.flywaydb.core.api.FlywayException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
@@ -39,6 +40,12 @@ import org.slf4j.LoggerFactory;
 ///
 /// `version` is the version of the tables.
 public final class Archive {
+    public static final SizeLimit SIZE =
+            new SizeLimit(
+                    2000,
+                    "an export",
+                    "To move this much, use ./onsite backup and ./onsite restore.");
+
     static final String FORMAT = "onsite-export";
 
     /// Judgements are the longest texts. Onsite itself writes them, and shortens what they quote.
@@ -78,8 +85,8 @@ public final class Archive {
     }
 
     /// Streams the rows one at a time, so that memory use doesn't grow with their number. Leaves
-    /// out damaged rows and anything saved while the export runs. Exports take turns, so `out`
-    /// should be quick if others share the store.
+    /// out [MachinePaths], damaged rows and anything saved while the export runs. Exports take
+    /// turns, so `out` should be quick if others share the store.
     ///
     /// @param at the time to record in the export
     public void write(OutputStream out, Instant at) throws IOException {
@@ -104,10 +111,11 @@ public final class Archive {
             json.writeNumber(Migrations.NEWEST);
             json.writeStringField("at", at.toString());
             var check = new ArchiveCheck(complaint);
+            MachinePaths paths = store.paths();
             for (ArchivePart part : ArchivePart.ALL) {
                 json.writeArrayFieldStart(part.name());
                 part.query(handle, journal.person())
-                        .map((RowView row) -> write(part, row, check, json))
+                        .map((RowView row) -> write(part, row, check, paths, json))
                         .forEach(_ -> {});
                 json.writeEndArray();
             }
@@ -119,7 +127,11 @@ public final class Archive {
 
     /// @return whether the row is undamaged
     private static boolean write(
-            ArchivePart part, RowView row, ArchiveCheck check, JsonGenerator json) {
+            ArchivePart part,
+            RowView row,
+            ArchiveCheck check,
+            MachinePaths paths,
+            JsonGenerator json) {
         Optional<String> damage = check.damage(part, row);
         if (damage.isPresent()) {
             log.warn("left a damaged row of {} out of an export: {}", part.name(), damage.get());
@@ -132,7 +144,15 @@ public final class Archive {
                 if (value != null) {
                     json.writeFieldName(column);
                     if (ArchivePart.JSON.contains(column)) {
-                        json.writeRawValue((String) value);
+                        String text = (String) value;
+                        json.writeRawValue(
+                                switch (column) {
+                                    case "judgement" -> paths.outOfJudgement(text);
+                                    case "body" ->
+                                            MachinePaths.outOfEntry(
+                                                    row.getColumn("kind", String.class), text);
+                                    default -> text;
+                                });
                     } else {
                         json.writePOJO(value);
                     }
@@ -151,19 +171,34 @@ public final class Archive {
     /// @param name of the document, for error messages
     /// @throws StoreException if it isn't an Onsite export or is damaged; the message names the row
     public Imported read(InputStream in, String name) throws IOException {
-        return read(in, name, _ -> false, Instant.EPOCH);
+        return read(in, name, _ -> false, Instant.EPOCH, Optional.empty());
     }
 
     /// The same, after the person has seen the differences.
     ///
     /// @param replace where they chose the document's version
+    /// @throws StoreException also if it's larger than [#SIZE]
     public Imported read(InputStream in, String name, Predicate<Difference> replace, Instant now)
+            throws IOException {
+        return read(in, name, replace, now, Optional.of(SIZE));
+    }
+
+    private Imported read(
+            InputStream in,
+            String name,
+            Predicate<Difference> replace,
+            Instant now,
+            Optional<SizeLimit> limit)
             throws IOException {
         // The document is read several times, and must not change in between.
         Path copy = Files.createTempFile("onsite-import", ".json");
         try (var file = new RandomAccessFile(copy.toFile(), "r")) {
             try (OutputStream out = Files.newOutputStream(copy)) {
-                in.transferTo(out);
+                if (limit.isEmpty()) {
+                    in.transferTo(out);
+                } else if (!limit.get().copy(in, out)) {
+                    throw new StoreException(limit.get().refusal(name));
+                }
             }
             // Only now, so that a slow upload holds up nobody.
             return store.imports().inTurn(() -> readCopy(copy, file, name, replace, now));
@@ -171,7 +206,9 @@ public final class Archive {
             throw store.explained(e);
         } catch (StreamConstraintsException e) {
             throw new StoreException(
-                    name + " is damaged: one of its texts is too long. Nothing was imported.", e);
+                    name
+                            + " is damaged: one of its texts is too long. The limit is 8 million characters. Nothing was imported.",
+                    e);
         } catch (JsonProcessingException e) {
             JsonLocation at = e.getLocation();
             throw new StoreException(

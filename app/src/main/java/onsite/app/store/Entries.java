@@ -4,10 +4,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -172,6 +174,32 @@ public final class Entries<T> {
                 add(id, Optional.of(body), at);
             }
         });
+    }
+
+    /// Adds those whose ids were never used, in [Batches].
+    ///
+    /// @param bodies by id
+    /// @return those that it added
+    public List<T> addMissing(Map<String, T> bodies, Instant at) {
+        Set<String> used = new HashSet<>();
+        var batches = new Batches(store, person, row -> used.add(row.id()));
+        each(IN_ORDER, Map.of(), row -> used.add(row.id()));
+        List<T> added = new ArrayList<>();
+        bodies.forEach((id, body) -> {
+            String json = kind.write(body);
+            batches.add(
+                    json.length(),
+                    (_, statements) -> {
+                        if (used.add(id)) {
+                            batches.insert(
+                                    statements,
+                                    new EntryMerge.Row(kind.word(), id, json, at.toEpochMilli()));
+                            added.add(body);
+                        }
+                    });
+        });
+        batches.write();
+        return added;
     }
 
     /// Replaces what counts, of a kind that a person has only one of.

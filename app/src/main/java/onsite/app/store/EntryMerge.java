@@ -44,7 +44,9 @@ final class EntryMerge {
                 return Objects.equals(body, other.body);
             }
             try {
-                return Objects.equals(Kind.of(kind).read(body), Kind.of(kind).read(other.body));
+                return Objects.equals(
+                        Kind.of(kind).read(MachinePaths.outOfEntry(kind, body)),
+                        Kind.of(kind).read(MachinePaths.outOfEntry(kind, other.body)));
             } catch (IllegalArgumentException e) { // the journal's row is damaged
                 return false;
             }

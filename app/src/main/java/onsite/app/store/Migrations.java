@@ -16,7 +16,7 @@ import org.flywaydb.core.api.FlywayException;
 /// database. Those under `db/onsite` are for SQLite, which had other tables before.
 final class Migrations {
     /// The version of the newest file; a test keeps it so. Exports have the same version.
-    static final String NEWEST = "223";
+    static final String NEWEST = "224";
 
     private Migrations() {}
 

@@ -332,4 +332,8 @@ public final class Store implements AutoCloseable {
         file.ifPresent(DataFile::close);
         source.close();
     }
+
+    MachinePaths paths() {
+        return new MachinePaths(engine.place().resolveSibling(""));
+    }
 }

@@ -13,6 +13,9 @@ public final class Gist {
 
     static String of(Judgement judgement, Scope scope) {
         boolean accepted = judgement.verdict() == Verdict.ACCEPTED;
+        if (judgement.followUp().isPresent()) {
+            return "Follow-up: " + judgement.followUp().get().question();
+        }
         String tests = passed(judgement, scope instanceof Scope.Custom ? "input" : "test");
         return switch (scope) {
             case Scope.Custom _ -> tests;
@@ -62,6 +65,7 @@ public final class Gist {
     /// Whether the code was rejected, or is slower than it should be.
     static boolean isRejectedOrSlow(Judgement judgement) {
         return judgement.verdict() != Verdict.ACCEPTED
+                || judgement.followUp().filter(Judgement.FollowUp::slow).isPresent()
                 || judgement
                         .complexity()
                         .filter(time ->

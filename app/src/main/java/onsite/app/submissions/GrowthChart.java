@@ -59,11 +59,12 @@ public record GrowthChart(
     }
 
     static GrowthChart of(MeasuredMemory memory) {
+        MeasuredMemory shown = memory.extra().orElse(memory);
         return of(
                 Words.COMPLEXITY.memory(memory),
-                memory.expected(),
-                memory.measured(),
-                memory.amounts().stream()
+                shown.expected(),
+                shown.measured(),
+                shown.amounts().stream()
                         .map(amount -> new Point(amount.size(), amount.bytes()))
                         .toList(),
                 new Quantity(Words.COMPLEXITY.bytes(memory), Words::bytes));

@@ -6,6 +6,7 @@ import onsite.app.practice.MessageView;
 import onsite.app.practice.NextStep;
 import onsite.app.web.Marked;
 import onsite.exercise.Judgement.CaseResult;
+import onsite.exercise.Problem;
 
 /// The result of one run: the verdict, then its evidence, the most useful piece first.
 ///
@@ -19,6 +20,7 @@ import onsite.exercise.Judgement.CaseResult;
 /// @param facts such as tests passed, time and memory
 /// @param timed the tests for [#times]; empty for a run on samples or custom input
 /// @param next what to do now that the problem is solved
+/// @param variations problems to offer now that this one is solved
 /// @param address of the problem; empty in a mock round, where the interviewer gives the hints
 /// @param hinted whether the exercise has hints at that address
 public record ResultView(
@@ -42,6 +44,7 @@ public record ResultView(
         List<CaseResult> timed,
         String printed,
         Optional<NextStep> next,
+        List<Problem> variations,
         String address,
         boolean hinted) {
 
@@ -75,6 +78,12 @@ public record ResultView(
         return scope.equals("all") && verdict.filter(VerdictSign::accepted).isPresent();
     }
 
+    /// Whether it has a failure to show, which comes before the next step. Accepted code can have
+    /// one in a follow-up.
+    public boolean hasFinding() {
+        return !message.isEmpty() || !evidence.isEmpty();
+    }
+
     /// Drawn on demand, because it has hundreds of bars, and only a submission's own page shows it.
     public TimeStrip times() {
         return TimeStrip.of(timed);
@@ -85,6 +94,7 @@ public record ResultView(
         messages = List.copyOf(messages);
         evidence = List.copyOf(evidence);
         cases = List.copyOf(cases);
+        variations = List.copyOf(variations);
         timed = List.copyOf(timed);
     }
 }

@@ -24,11 +24,13 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CaseResult;
 import onsite.exercise.Judgement.Failure;
+import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.exercise.Scope;
 import onsite.exercise.Signature;
+import onsite.exercise.Slug;
 import onsite.exercise.Verdict;
 
 /// Turns what is stored of a run into what is shown of it.
@@ -40,26 +42,33 @@ public final class Results {
     private final ZoneId zone;
     private final Predicate<SubmissionId> awaited;
     private final Optional<Function<ExerciseId, Optional<NextStep>>> next;
+    private final Function<Slug, List<Problem>> variations;
 
     /// @param awaited whether a submission without a verdict will get one without further action
     public Results(Clock clock, ZoneId zone, Predicate<SubmissionId> awaited) {
-        this(clock, zone, awaited, Optional.empty());
+        this(clock, zone, awaited, Optional.empty(), _ -> List.of());
     }
 
     private Results(
             Clock clock,
             ZoneId zone,
             Predicate<SubmissionId> awaited,
-            Optional<Function<ExerciseId, Optional<NextStep>>> next) {
+            Optional<Function<ExerciseId, Optional<NextStep>>> next,
+            Function<Slug, List<Problem>> variations) {
         this.clock = clock;
         this.zone = zone;
         this.awaited = awaited;
         this.next = next;
+        this.variations = variations;
     }
 
     /// The same for practice outside of mock rounds: with hints and the next step.
-    public Results with(Function<ExerciseId, Optional<NextStep>> next) {
-        return new Results(clock, zone, awaited, Optional.of(next));
+    ///
+    /// @param variations the problems that follow up on a solved one
+    public Results with(
+            Function<ExerciseId, Optional<NextStep>> next,
+            Function<Slug, List<Problem>> variations) {
+        return new Results(clock, zone, awaited, Optional.of(next), variations);
     }
 
     /// @param problem empty when it is no longer in the catalog; values are then shown as stored
@@ -68,7 +77,9 @@ public final class Results {
         Optional<Judgement> judged = stored.judgement();
         boolean all = stored.scope() instanceof Scope.All;
         List<CaseResult> cases = judged.map(Judgement::cases).orElse(List.of());
-        Optional<Failure> failure = judged.flatMap(Judgement::failure);
+        Optional<Failure> failure =
+                judged.flatMap(Judgement::failure)
+                        .or(() -> judged.flatMap(Judgement::followUp).flatMap(FollowUp::failure));
         Language language = stored.submission().language();
         return new ResultView(
                 stored.id().text(),
@@ -78,7 +89,7 @@ public final class Results {
                 judged.isEmpty() && awaited.test(stored.id()),
                 stored.judged()
                         .filter(each -> !each.explained())
-                        .map(each -> explaining(each.judgement().verdict()))
+                        .map(each -> explaining(each.judgement()))
                         .orElse(""),
                 judged.map(judgement -> Gist.of(judgement, stored.scope())).orElse(""),
                 judged.filter(Gist::isRejectedOrSlow).isPresent(),
@@ -101,6 +112,12 @@ public final class Results {
                         .filter(each -> all && each.explained())
                         .filter(each -> each.judgement().verdict() == Verdict.ACCEPTED)
                         .flatMap(_ -> next(stored.submission().exercise())),
+                problem.filter(_ ->
+                                all
+                                        && judged.filter(it -> it.verdict() == Verdict.ACCEPTED)
+                                                .isPresent())
+                        .map(solved -> variations.apply(solved.slug()))
+                        .orElse(List.of()),
                 next.map(_ -> Exercises.address(stored.submission().exercise())).orElse(""),
                 next.isPresent() && problem.isPresent());
     }
@@ -125,8 +142,11 @@ public final class Results {
         return Moment.of(at, clock.instant(), zone);
     }
 
-    private static String explaining(Verdict verdict) {
-        return switch (verdict) {
+    private static String explaining(Judgement judgement) {
+        if (judgement.followUp().filter(asked -> !asked.slow()).isPresent()) {
+            return "Looking into the follow-up…";
+        }
+        return switch (judgement.verdict()) {
             case WRONG_ANSWER, RUN_TIME_ERROR -> "Finding the smallest input that fails…";
             case ACCEPTED -> "Measuring how time and memory grow…";
             case TIME_LIMIT_EXCEEDED,
@@ -160,7 +180,8 @@ public final class Results {
             facts.add(new ResultView.Fact("Slowest test", Words.micros(slowest)));
         }
         if (judgement.memoryBytesMax() > 0) {
-            facts.add(new ResultView.Fact("Memory", Words.bytes(judgement.memoryBytesMax())));
+            String bytes = Words.bytes(judgement.memoryBytesMax());
+            facts.add(new ResultView.Fact("Process memory", bytes));
         }
         return facts;
     }

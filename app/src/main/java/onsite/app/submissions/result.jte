@@ -7,7 +7,7 @@
 <p class="say">@if(result.line().isPresent())<button type="button" class="small at" data-line="${result.line().get()}" data-column="0" data-severity="error" data-text="${result.message()}">Line ${result.line().get()}</button> @endif${result.message()}</p>
 @endif
 `;}
-@template.submissions.frame(id = result.id(), scope = result.scope(), language = result.language(), verdict = result.verdict(), pending = result.pending(), explaining = result.explaining(), gist = result.gist(), messages = result.messages(), next = result.next(), solution = result.solved() ? result.address() : "", evidence = @`
+@template.submissions.frame(id = result.id(), scope = result.scope(), language = result.language(), verdict = result.verdict(), pending = result.pending(), explaining = result.explaining(), gist = result.gist(), messages = result.messages(), next = result.next().filter(it -> !result.hasFinding()), solution = result.solved() ? result.address() : "", evidence = @`
 !{boolean showsAnswer = result.verdict().get().tone().equals("v-wa") && !result.evidence().isEmpty() && result.explaining().isEmpty();}
 @if(!showsAnswer)${said}@endif
 @if(result.explaining().isEmpty())
@@ -16,7 +16,7 @@
 <section>
   <h2>${evidence.title()}</h2>
   @template.submissions.evidence(evidence = evidence)
-  @if(result.hinted())<a class="button plain small" href="${result.address()}#interview">${Icons.of("lightbulb")}Get a hint</a>@endif
+  @if(result.hinted() && !result.solved())<a class="button plain small" href="${result.address()}#interview">${Icons.of("lightbulb")}Get a hint</a>@endif
   @if(showsAnswer)${said}@endif
 </section>
 @else
@@ -31,6 +31,8 @@
 @if(result.slow() && result.growth().isPresent())
 <section><h2>Time by input size</h2>@template.submissions.growth(chart = result.growth().get())</section>
 @endif
+@if(result.hasFinding() && result.next().isPresent())@template.practice.next(next = result.next().get(), size = "low")@endif
+@template.submissions.offer(problems = result.variations())
 @if(!result.cases().isEmpty())
 @template.submissions.cases(cases = result.cases())
 @elseif(!result.facts().isEmpty())

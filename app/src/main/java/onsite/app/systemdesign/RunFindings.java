@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import onsite.app.text.Words;
 import onsite.simulation.advice.Bottleneck;
 import onsite.simulation.advice.Remedy;
 import onsite.simulation.design.Architecture;
@@ -45,8 +46,8 @@ final class RunFindings {
         List<Report> phases = run.phases();
         if (run.stopped()) {
             sentences.add(
-                    "The run stopped at %s, because too many requests were waiting."
-                            .formatted(clock(phases.getLast().to())));
+                    "The run stopped %s, because too many requests were waiting."
+                            .formatted(end(run)));
         }
         run.misses().stream()
                 .filter(miss -> !repeatsFailures(miss))
@@ -61,6 +62,15 @@ final class RunFindings {
         }
         sentences.add(RunCause.of(run, bottleneck));
         return sentences;
+    }
+
+    private static String end(Run run) {
+        double end = run.phases().getLast().to();
+        if (end > 0) {
+            return "at " + clock(end);
+        }
+        int seconds = (int) Math.max(1, Math.round(run.architecture().warmup() + end));
+        return Words.count(seconds, "second", "seconds") + " into the warm-up";
     }
 
     /// If most requests failed, nobody needs to hear that few were finished.
@@ -96,7 +106,9 @@ final class RunFindings {
     }
 
     static String during(Report phase) {
-        return "From %s to %s".formatted(clock(phase.from()), clock(phase.to()));
+        return phase.from() < 0
+                ? "During the warm-up"
+                : "From %s to %s".formatted(clock(phase.from()), clock(phase.to()));
     }
 
     /// Without a decimal point if there's nothing behind it.

@@ -11,7 +11,7 @@
     <input type="hidden" name="at" value="${shape.name()}"><input type="hidden" name="what" value="call"><input type="hidden" name="to" value="${call.to()}">
     <h3>${call.misses() ? "On a miss, asks" : "Calls"} ${Measured.label(call.to())}</h3>
     <label>For <select name="for">@for(String kinds : board.choices(call))<option value="${kinds}" selected="${kinds.equals(call.setting("for"))}">${kinds.isEmpty() ? "every request" : kinds}</option>@endfor</select></label>
-    <label>Answer <select name="waits"><option value="yes">required</option><option value="optional" selected="${call.setting("required").equals("false")}">optional</option><option value="no" selected="${!call.waits()}">don't wait</option></select></label>
+    <label>Answer <select name="waits"><option value="yes">required</option><option value="optional" selected="${!call.isRequired()}">optional</option><option value="no" selected="${!call.waits()}">don't wait</option></select></label>
     <label>Share <input type="text" name="share" value="${call.setting("share")}" placeholder="100%" autocomplete="off"></label>
     <label>Timeout <input type="text" name="timeout" value="${call.setting("timeout")}" placeholder="none" autocomplete="off"></label>
     <label>Fallback <select name="fallback"><option value="">none</option>@for(String other : board.others())<option value="${other}" selected="${other.equals(call.setting("fallback"))}">${Measured.label(other)}</option>@endfor</select></label>

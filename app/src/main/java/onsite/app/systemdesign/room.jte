@@ -140,7 +140,7 @@
       @for(var line : now.lines().subList(earlier.size(), now.lines().size()))
       !{turn++;}
       <div class="${line.candidate() ? "me" : line.equals(now.lines().getLast()) && !line.text().equals(heading) ? "latest" : null}"><b>${line.candidate() ? "You" : "Interviewer"}</b><div class="prose"><p>${line.text()}</p></div>
-      @for(String choice : line.choices())<form method="post" action="${view.address()}/say" data-parts="talk-log confirmed" data-focus="say"><input type="hidden" name="text" value="${choice}"><button>${choice}</button></form>@endfor
+      @if(turn == now.lines().size())@for(String choice : line.choices())<form method="post" action="${view.address()}/say" data-parts="talk-log confirmed" data-focus="say"><input type="hidden" name="text" value="${choice}"><button>${choice}</button></form>@endfor@endif
       </div>
       @for(var remark : view.remarks())@if(remark.turn() == turn)<div class="by-model"><b>${remark.speaker()}</b><div class="prose"><p>${remark.text()}</p></div></div>@endif@endfor
       @endfor

@@ -94,13 +94,32 @@ public record ComplexityWords(Function<Growth, String> growth) {
         return growths.stream().map(this::o).collect(Collectors.joining(" and "));
     }
 
-    /// How the memory grows.
+    /// How the extra memory grows. Judgements of older versions have only the total.
     public String memory(MeasuredMemory memory) {
+        return memory.extra()
+                .map(extra -> memory("Extra memory", extra) + " " + counted(extra))
+                .orElseGet(() -> memory("Space complexity, including input and answer", memory));
+    }
+
+    private static String counted(MeasuredMemory extra) {
+        if (extra.amounts().isEmpty()) {
+            return "The input and the call stack don't count.";
+        }
+        MeasuredMemory.Amount last = extra.amounts().getLast();
+        return String.format(
+                Locale.ROOT,
+                "For n = %,d, your code %s %s, including the answer but not the input or the call"
+                        + " stack.",
+                last.size(),
+                extra.kind() == MeasuredMemory.Kind.HELD ? "uses" : "allocates",
+                Words.bytes(last.bytes()));
+    }
+
+    private String memory(String name, MeasuredMemory memory) {
         String most = memory.kind() == MeasuredMemory.Kind.HELD ? "about " : "at most ";
         return memory.measured()
-                        .map(measured ->
-                                "Space complexity, including input and answer: %s%s."
-                                        .formatted(most, o(measured)))
+                        .map(measured -> (measured == Growth.CONSTANT ? "" : most) + o(measured))
+                        .map(amount -> name + ": " + amount + ".")
                         .orElse("The measurements don't point to a single space complexity.")
                 + " Expected: "
                 + o(memory.expected())
@@ -109,9 +128,10 @@ public record ComplexityWords(Function<Growth, String> growth) {
 
     /// What the bytes are.
     public String bytes(MeasuredMemory memory) {
-        return switch (memory.kind()) {
-            case HELD -> "Peak memory";
-            case ALLOCATED -> "Total allocated";
+        boolean isExtra = memory.extra().isPresent();
+        return switch (memory.extra().orElse(memory).kind()) {
+            case HELD -> isExtra ? "Peak extra memory" : "Peak memory";
+            case ALLOCATED -> isExtra ? "Extra memory allocated" : "Total allocated";
         };
     }
 }

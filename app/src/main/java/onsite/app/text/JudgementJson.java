@@ -1,5 +1,6 @@
 package onsite.app.text;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -32,6 +33,7 @@ import onsite.exercise.Verdict;
 /// Inputs, expected and actual answers are texts that hold canonical JSON, because a long value is
 /// cut and then no longer is JSON.
 ///
+/// @param followUp left out if there is none
 /// @param printed over all tests, in their order, cut at a readable length
 public record JudgementJson(
         Verdict verdict,
@@ -39,6 +41,7 @@ public record JudgementJson(
         String problem,
         Tests tests,
         Optional<Failure> failure,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Judgement.FollowUp> followUp,
         Optional<ComplexityJson> complexity,
         Millis timings,
         long memoryBytesMax,
@@ -73,6 +76,9 @@ public record JudgementJson(
 
         @JsonProperty("points")
         List<MeasuredMemory.Amount> amounts();
+
+        @JsonInclude(JsonInclude.Include.NON_ABSENT)
+        Optional<MeasuredMemory> extra();
     }
 
     interface Amount {
@@ -126,6 +132,7 @@ public record JudgementJson(
                         judgement.exercise().shortText(),
                         new Tests(judgement.testsPassed(), judgement.testsTotal()),
                         judgement.failure(),
+                        judgement.followUp(),
                         judgement.complexity().map(ComplexityJson::of),
                         new Millis(
                                 Millis.of(timings.compile()),
@@ -173,6 +180,7 @@ public record JudgementJson(
                         Millis.duration(read.timings.runMillis),
                         Millis.duration(read.timings.totalMillis)),
                 read.memoryBytesMax,
-                read.sandbox);
+                read.sandbox,
+                read.followUp);
     }
 }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import onsite.app.text.Words;
 import onsite.exercise.Judgement.Failure;
 import onsite.explorer.Interleaving;
+import onsite.explorer.Interleaving.Account;
 import onsite.explorer.Interleaving.Step;
 import onsite.explorer.Interleaving.Stuck;
 import onsite.explorer.Kata;
@@ -23,9 +24,15 @@ import onsite.explorer.Kata;
 ///
 /// @param about what the threads do
 /// @param why it went wrong, as a sentence; may be empty
+/// @param promise of the statement that is broken; may be empty
 /// @param variable whose value has a column of its own; may be empty
 public record OrderTable(
-        String about, String why, List<Column> columns, String variable, List<Turn> turns) {
+        String about,
+        String why,
+        String promise,
+        List<Column> columns,
+        String variable,
+        List<Turn> turns) {
     /// How many characters fit above the last column.
     private static final int VARIABLE_MAX = 9;
 
@@ -53,7 +60,15 @@ public record OrderTable(
     /// The order that a kata's failure names; empty if it names none.
     public static Optional<OrderTable> of(Failure failure) {
         return Interleaving.read(failure)
-                .map(found -> of(found, failure.test(), failure.message()));
+                .map(found ->
+                        of(
+                                found,
+                                failure.test(),
+                                account(found).map(Account::happened).orElse(failure.message())));
+    }
+
+    private static Optional<Account> account(Interleaving order) {
+        return Optional.ofNullable(order.account());
     }
 
     /// @param name of the bug
@@ -149,7 +164,14 @@ public record OrderTable(
             rows.add(new Turn(ending(), "", false));
             return new OrderTable(
                     order.about(),
-                    values.stream().map(Held::why).findFirst().orElse(""),
+                    values.stream()
+                            .map(Held::why)
+                            .findFirst()
+                            .or(() ->
+                                    account(order)
+                                            .map(each -> (sentence + " " + each.should()).strip()))
+                            .orElse(""),
+                    account(order).map(Account::promise).orElse(""),
                     threads.stream().map(this::column).toList(),
                     variable,
                     rows);

@@ -2,6 +2,7 @@
 @param OrderTable table
 @param String language
 <section class="tall">
+  @if(!table.promise().isEmpty())<p class="say"><strong>Broken promise.</strong> ${table.promise()}</p>@endif
   <table class="threads">
     <caption>Shortest order that fails <small>${table.about()}</small></caption>
     <thead><tr>

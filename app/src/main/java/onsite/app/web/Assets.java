@@ -59,6 +59,7 @@ public final class Assets {
                     "interview.js",
                     "incident.js",
                     "editor.js",
+                    "typing.js",
                     "drafts.js",
                     "versions.js",
                     "panes.js",

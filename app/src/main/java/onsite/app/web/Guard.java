@@ -90,7 +90,10 @@ public final class Guard {
         // Without HTTPS, a form only proves where it's from by its Origin, which no-referrer hides.
         boolean loopback = LOOPBACK.contains(name(String.valueOf(context.header("Host"))));
         context.header("Referrer-Policy", loopback ? "no-referrer" : "same-origin");
-        context.header("Cross-Origin-Opener-Policy", "same-origin");
+        // On plain HTTP, browsers ignore this policy and log an error.
+        if (address.isEmpty() || loopback || "https".equals(address.get().getScheme())) {
+            context.header("Cross-Origin-Opener-Policy", "same-origin");
+        }
         context.header("Cross-Origin-Resource-Policy", "same-origin");
         context.header("Permissions-Policy", "camera=(), geolocation=(), microphone=()");
     }

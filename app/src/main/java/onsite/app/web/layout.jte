@@ -97,6 +97,7 @@ ${content}
       <tr><th scope="row"><kbd>Ctrl</kbd> <kbd>Enter</kbd></th><td>Run the samples or your own input; submit if there are none</td></tr>
       <tr><th scope="row"><kbd>Ctrl</kbd> <kbd>Shift</kbd> <kbd>Enter</kbd></th><td>Submit</td></tr>
       <tr><th scope="row"><kbd>Ctrl</kbd> <kbd>Z</kbd></th><td>Undo, even a reset or a loaded submission</td></tr>
+      <tr><th scope="row"><kbd>Tab</kbd></th><td>Accept a suggestion, or indent</td></tr>
       <tr><th scope="row"><kbd>Ctrl</kbd> <kbd>F</kbd></th><td>Find in the code</td></tr>
       <tr><th scope="row"><kbd>Ctrl</kbd> <kbd>/</kbd></th><td>Comment or uncomment lines</td></tr>
       <tr><th scope="row"><kbd>F8</kbd></th><td>Next compiler message</td></tr>

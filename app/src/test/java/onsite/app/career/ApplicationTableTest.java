@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.app.store.Journal;
 import onsite.app.store.Store;
+import onsite.app.text.Csv;
 import onsite.app.text.SavedText;
 import onsite.career.application.Tracked;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class ApplicationTableTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 11, 9);
 
     private static List<String> problems(String table) {
-        return new ApplicationTable(table, Optional.empty(), TODAY).problems();
+        return new ApplicationTable(table, new Corrections(), TODAY).problems();
     }
 
     @Test
@@ -43,7 +43,7 @@ class ApplicationTableTest {
                 var read =
                         new ApplicationTable(
                                 SavedText.decode(table.getBytes(Charset.forName(charset))),
-                                Optional.empty(),
+                                new Corrections(),
                                 TODAY);
                 assertThat(
                                 read.addTo(
@@ -52,7 +52,8 @@ class ApplicationTableTest {
                                         Instant.parse("2026-11-09T12:00:00Z"),
                                         new Random(1)))
                         .containsExactly(
-                                "Added 1 application.", "Skipped 1 line above the header.");
+                                "Added 1 application.",
+                                "Skipped line 1, \"My job search\": it's above the header.");
 
                 Tracked added = journal.applications().all(ZoneOffset.UTC).getFirst();
                 assertThat(added.company()).isEqualTo("Müller, Söhne");
@@ -68,8 +69,9 @@ class ApplicationTableTest {
 
     @Test
     void aHeaderInAnotherLanguageGetsOneSentence() {
-        assertThat(problems("Firma;Stelle;Datum;Ort;Gehalt\nAcme;SRE;1.10.2026;Bonn;85k\n"))
-                .singleElement()
+        String table = "Firma;Stelle;Datum;Ort;Gehalt\nAcme;SRE;1.10.2026;Bonn;85k\n";
+        assertThat(new ApplicationTable(table, new Corrections(), TODAY).refusal())
+                .get()
                 .asString()
                 .startsWith("No column is called \"Company\".");
     }
@@ -81,7 +83,7 @@ class ApplicationTableTest {
             var table =
                     new ApplicationTable(
                             "Company,Contact,Stage\nAcme,jo@example.com,onsite",
-                            Optional.empty(),
+                            new Corrections(),
                             TODAY);
 
             assertThat(

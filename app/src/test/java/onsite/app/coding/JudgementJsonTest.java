@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import onsite.app.text.JudgementJson;
+import onsite.app.text.Words;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,32 @@ class JudgementJsonTest {
                         "memory":{"expected":"n","measured":"n","bytes":"allocated",\
                         "points":[{"n":1000,"bytes":52000},{"n":16000,"bytes":830000}]}}\
                         """);
+    }
+
+    @Test
+    void extraMemoryIsReadBackAndShownInsteadOfTheTotal() {
+        ObjectNode json = JudgementJson.write(Judgements.stated(Judgements.confirmed()));
+        ((ObjectNode) json.at("/complexity/memory"))
+                .putObject("extra")
+                .put("expected", "1")
+                .put("measured", "n")
+                .put("bytes", "held")
+                .putArray("points")
+                .addObject()
+                .put("n", 16_000L)
+                .put("bytes", 65_536L);
+
+        Judgement read = JudgementJson.read(json);
+
+        assertThat(JudgementJson.write(read)).isEqualTo(json);
+        assertThat(
+                        read.complexity()
+                                .flatMap(MeasuredComplexity::memory)
+                                .map(Words.COMPLEXITY::memory))
+                .hasValue(
+                        "Extra memory: about O(n). Expected: O(1). For n = 16,000, your code uses"
+                                + " 64 KiB, including the answer but not the input or the call"
+                                + " stack.");
     }
 
     @Test

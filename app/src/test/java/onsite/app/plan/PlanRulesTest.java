@@ -434,7 +434,7 @@ class PlanRulesTest {
                 .contains(
                         "longest-palindromic-substring",
                         "subsets",
-                        "permutations",
+                        "distinct-permutations",
                         "word-dictionary")
                 .contains("partition-equal-subset", "minimum-covering-window", "merge-k-lists");
     }

@@ -71,7 +71,7 @@ class OneWriterTest {
 
     private static Listed onsite(int number) {
         var application = Application.to("Company " + number, "SRE").at(Stage.ONSITE);
-        return new Listed(application, LocalDate.of(2026, 10, 5));
+        return new Listed(application, LocalDate.of(2026, 10, 5), Optional.empty());
     }
 
     private List<Listed> paste(Journal journal, int count, Function<Application, String> key) {

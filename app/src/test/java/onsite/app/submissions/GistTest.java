@@ -34,6 +34,29 @@ class GistTest {
                 "");
     }
 
+    @Test
+    void aFollowUpReplacesAllPraise() {
+        Judgement fast = accepted(Optional.of(Growth.LINEAR), Optional.empty());
+        var open = new Judgement.FollowUp("What if the list is empty?", false, Optional.empty());
+        var judgement =
+                new Judgement(
+                        fast.verdict(),
+                        fast.exercise(),
+                        fast.language(),
+                        64,
+                        64,
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        fast.complexity(),
+                        Timings.NONE,
+                        0,
+                        "",
+                        Optional.of(open));
+
+        assertThat(Gist.of(judgement, ALL)).isEqualTo("Follow-up: What if the list is empty?");
+    }
+
     private static Judgement accepted(Optional<Growth> measured, Optional<Double> timesReference) {
         var time =
                 new MeasuredComplexity(

@@ -21,6 +21,8 @@ import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulateCommandTest {
     private static final String DESIGN =
@@ -102,6 +104,49 @@ class SimulateCommandTest {
                 .contains("Bottleneck: db. It gets 887/s, but can only serve 640/s.")
                 .contains("A change that helps:\n  db: 64 servers instead of 32\n");
         assertThat(ran.exit()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "exponential 10ms | exponential\u00a0 10ms",
+                "exponential 10ms | Exponential 10\u202fms",
+                "servers: 10, | servers:\u00a010,",
+                "queue: 1000 | queue: 1 000",
+                "hits: 0.9 | hits: \"0,9\"",
+                "900/s | 900/sec",
+                "{to: db} | {to: db, wait: True}",
+                "{to: db} | {to: db, required: yes}"
+            })
+    void otherSpellingsMeanTheSame(String usual, String other) throws IOException {
+        assertThat(simulate(DESIGN.replace(usual, other), "--json").out())
+                .isNotEmpty()
+                .isEqualTo(simulate(DESIGN, "--json").out());
+    }
+
+    @Test
+    void aDotThatMayMarkThousandsIsAQuestion() throws IOException {
+        Ran ran = simulate(DESIGN.replace("900/s", "1.000/s"));
+
+        assertThat(ran.err()).contains(":1: Does 1.000 mean 1,000 or 1? Write 1000 or 1");
+        assertThat(ran.exit()).isEqualTo(2);
+    }
+
+    @Test
+    void aRunThatStopsInTheWarmUpSaysSo() throws IOException {
+        String design =
+                """
+                load: {rate: 100000/s}
+                entry: a
+                components:
+                  a: {servers: 1000, service: constant 1ms, calls: [b]}
+                  b: {servers: 1, service: constant 1s}
+                """;
+
+        assertThat(simulate(design).out())
+                .contains("The run stopped 5 seconds into the warm-up,")
+                .doesNotContain(":-");
     }
 
     @Test

@@ -37,6 +37,13 @@ public record Catalog(
         return id.is(ExerciseId.PROBLEM) ? problem(id.slug()) : Optional.empty();
     }
 
+    /// The problems to offer once this one is solved.
+    public List<Problem> followUps(Slug solved) {
+        return problems.values().stream()
+                .filter(problem -> problem.followUpTo().equals(Optional.of(solved)))
+                .toList();
+    }
+
     /// Those of problem packages, each of which is left out.
     public List<Diagnostic> packageDiagnostics() {
         return diagnostics.stream().filter(d -> d.file().startsWith(PROBLEMS)).toList();

@@ -20,7 +20,8 @@ record LimitsField(
         Bytes output,
         int processes,
         int pythonSkips,
-        Set<Ban> without) {
+        Set<Ban> without,
+        Set<Ban> followUpWithout) {
     private static final Pattern QUANTITY =
             Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,3})?)\\s*([A-Za-z]+)");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,4}(\\.[0-9]{1,3})?");
@@ -46,6 +47,7 @@ record LimitsField(
                 .usual("processes", usual.processes())
                 .usual("pythonSkips", usual.sizesPythonSkips())
                 .usual("without", usual.bans())
+                .usual("followUpWithout", usual.followUpBans())
                 .range("processes", 1, 1024)
                 .range("pythonSkips", 0, 4)
                 .form(double.class, LimitsField::factor)
@@ -64,7 +66,8 @@ record LimitsField(
                 output.number,
                 processes,
                 pythonSkips,
-                without);
+                without,
+                followUpWithout);
     }
 
     private void check(Lines lines) {
@@ -73,6 +76,10 @@ record LimitsField(
         }
         if (output.number < 1 || output.number > 64L << 20) {
             lines.of(this, "output").mustBe("from 1 B to 64 MiB");
+        }
+        if (followUpWithout.stream().anyMatch(without::contains)) {
+            lines.of(this, "followUpWithout")
+                    .mistake("a ban can't be in both without and followUpWithout: remove one");
         }
         if (cpu.max.compareTo(cpu.min) < 0 || wall.compareTo(cpu.max) < 0) {
             lines.of(this)

@@ -12,7 +12,6 @@ import onsite.exercise.Example;
 import onsite.exercise.Interview;
 import onsite.exercise.Problem;
 import onsite.exercise.Slug;
-import onsite.exercise.Verdict;
 
 /// Reads one package from its folder, all of its files even when the first is wrong.
 final class PackageReader {
@@ -122,6 +121,8 @@ final class PackageReader {
                         slug.orElseThrow(),
                         facts.name(),
                         facts.aliases(),
+                        facts.similarTo(),
+                        facts.followUpTo(),
                         facts.difficulty(),
                         facts.category(),
                         facts.topics(),
@@ -189,7 +190,7 @@ final class PackageReader {
             version.with("example", example.input()).with("answer", example.answer());
         }
         for (SubmissionFolders.Found found : submissions) {
-            if (found.submission().expected() == Verdict.ACCEPTED) {
+            if (found.submission().solvesEverything()) {
                 version.with(found.submission().file().getFileName().toString(), found.text());
             }
         }

@@ -11,6 +11,17 @@ import onsite.exercise.Verdict;
 ///
 /// @param file inside the package's folder
 public record PackagedSubmission(Path file, Language language, Verdict expected) {
+    /// The folder of programs that are accepted, but must get a follow-up.
+    public static final String FOLLOW_UP = "follow_up";
+
+    public boolean expectsFollowUp() {
+        return file.endsWith(Path.of(FOLLOW_UP).resolve(file.getFileName()));
+    }
+
+    /// Whether it solves the follow-ups as well as the known task.
+    public boolean solvesEverything() {
+        return expected == Verdict.ACCEPTED && !expectsFollowUp();
+    }
 
     /// The submissions of a package, by verdict and then by file name. Those that
     /// [ProblemPackage#read(Path)] complains of are left out.

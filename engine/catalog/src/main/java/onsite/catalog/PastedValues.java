@@ -52,10 +52,14 @@ final class PastedValues {
         return TextNode.valueOf(text);
     }
 
-    /// An empty list or tree may be `null`, and a tree may end in nulls.
+    /// An empty list or tree may be `null`, a tree may end in nulls, and a single node of a tree
+    /// may be just its value.
     private static JsonNode linked(Type.Linked type, JsonNode value) {
         if (value.isNull()) {
             return JsonNodeFactory.instance.arrayNode();
+        }
+        if (type == Type.Linked.TREE_NODE && value.isInt()) {
+            return JsonNodeFactory.instance.arrayNode().add(value);
         }
         if (type != Type.Linked.TREE_NODE || !(value instanceof ArrayNode levels)) {
             return value;

@@ -27,6 +27,8 @@ record ProblemFile(
         Category category,
         Set<Slug> topics,
         List<String> aliases,
+        List<String> similarTo,
+        Optional<Slug> followUpTo,
         Optional<Signature.Method> signature,
         Optional<Signature.Answer> answer,
         Optional<String> className,
@@ -42,6 +44,8 @@ record ProblemFile(
     record Facts(
             String name,
             List<String> aliases,
+            List<String> similarTo,
+            Optional<Slug> followUpTo,
             Difficulty difficulty,
             Category category,
             List<String> topics,
@@ -58,6 +62,7 @@ record ProblemFile(
                         .key("sizeMeans", "n")
                         .usual("sizeMeans", "")
                         .usual("aliases", List.of())
+                        .usual("similarTo", List.of())
                         .example("name", "Two Sum")
                         .example("time", "n log n")
                         .example("space", "n")
@@ -85,6 +90,8 @@ record ProblemFile(
                         new Facts(
                                 name,
                                 aliases,
+                                similarTo,
+                                followUpTo,
                                 difficulty,
                                 category,
                                 topics.stream().map(Slug::text).toList(),

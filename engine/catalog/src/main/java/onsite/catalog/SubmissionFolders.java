@@ -16,7 +16,8 @@ import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 
-/// Reads `submissions/`: a folder for each verdict, in it a file for each submission.
+/// Reads `submissions/`: a folder for each verdict and one for follow-ups, with a file for each
+/// submission.
 final class SubmissionFolders {
     static final String NAME = "submissions";
     private static final List<Verdict> EXPECTABLE =
@@ -59,9 +60,13 @@ final class SubmissionFolders {
     }
 
     private void readVerdict(Folder folder, String name) {
-        Optional<Verdict> verdict = Verdict.ofFolder(name).filter(EXPECTABLE::contains);
+        Optional<Verdict> verdict =
+                name.equals(PackagedSubmission.FOLLOW_UP)
+                        ? Optional.of(Verdict.ACCEPTED)
+                        : Verdict.ofFolder(name).filter(EXPECTABLE::contains);
         if (verdict.isEmpty()) {
-            List<String> names = EXPECTABLE.stream().map(Verdict::folder).toList();
+            List<String> names = new ArrayList<>(EXPECTABLE.stream().map(Verdict::folder).toList());
+            names.add(PackagedSubmission.FOLLOW_UP);
             diagnostics.add(
                     shown.resolve(name),
                     0,
@@ -74,15 +79,15 @@ final class SubmissionFolders {
         try {
             Folder files = folder.folder(name);
             for (String file : files.names()) {
-                readFile(files, file, verdict.get());
+                readFile(files, shown.resolve(name).resolve(file), verdict.get());
             }
         } catch (UnreadableException e) {
             diagnostics.add(shown.resolve(name), e);
         }
     }
 
-    private void readFile(Folder files, String name, Verdict verdict) {
-        Path file = shown.resolve(verdict.folder()).resolve(name);
+    private void readFile(Folder files, Path file, Verdict verdict) {
+        String name = file.getFileName().toString();
         Optional<Language> language = Language.ofFileName(name);
         if (language.isEmpty() && !files.isFolder(name)) {
             List<String> endings =

@@ -72,7 +72,7 @@ class HostilePackageTest {
     @Test
     void severalDocumentsAreRefused() {
         pack.write("problem.yaml", "name: A\n---\nname: B\n");
-        assertRefused("problem.yaml:", "not YAML");
+        assertRefused("problem.yaml:2:", "starts a second document");
     }
 
     @Test

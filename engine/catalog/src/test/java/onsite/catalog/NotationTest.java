@@ -172,6 +172,12 @@ class NotationTest {
     }
 
     @Test
+    void nodeOfATreeMayBeJustItsValue() {
+        Signature ancestor = function("ancestor(root: TreeNode, p: TreeNode) -> TreeNode");
+        assertRead(ancestor, "root = [3,5,1], p = 5", "[[3,5,1],[5]]");
+    }
+
+    @Test
     void rowOfAGridMayBeAListOfCharacters() {
         Method islands = Method.parse("islands(grid: string[]) -> int");
         String pasted = "grid = [[\"1\",\"0\"],[\"0\",\"1\"]]";

@@ -78,6 +78,7 @@ class ProblemPackageTest {
                                 512L << 10,
                                 8,
                                 2,
+                                Set.of(),
                                 Set.of()));
         assertThat(problem.complexity().sizeMeans()).isEqualTo("vertices plus edges");
         assertThat(problem.checker()).isEqualTo(new Checker.Exact());

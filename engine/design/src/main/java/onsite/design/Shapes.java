@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import onsite.catalog.yaml.YamlValue;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -47,7 +48,12 @@ public final class Shapes {
 
         /// Whether the caller waits for the answer.
         public boolean waits() {
-            return !setting("wait").equals("false");
+            return YamlValue.truthOf(setting("wait")).orElse(true);
+        }
+
+        /// Whether the caller fails if this call does.
+        public boolean isRequired() {
+            return YamlValue.truthOf(setting("required")).orElse(true);
         }
 
         /// Such as `click`, `98%` or `misses`; may be empty.

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import onsite.catalog.yaml.YamlFile;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -36,7 +37,7 @@ final class YamlNodes {
         if (text.isBlank()) {
             return mapping();
         }
-        if (composed(text) instanceof MappingNode root) {
+        if (composed(YamlFile.tidied(text)) instanceof MappingNode root) {
             return root;
         }
         throw unreadable();

@@ -8,6 +8,8 @@ public enum Ban {
     LIBRARY_BIT_COUNT("built-in bit count"),
     LIBRARY_SQUARE_ROOT("integer square root function"),
     LIBRARY_POWER("library's modular power"),
+    /// `Math.pow` and the like, and Python's `**` unless its exponent is a constant.
+    POWER_FUNCTION("library's power function"),
     /// Assigning to the elements of the first parameter, or sorting them.
     CHANGING_INPUT("Don't modify"),
     /// Memory that grows with the input.

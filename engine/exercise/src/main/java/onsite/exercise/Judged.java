@@ -20,6 +20,10 @@ public interface Judged {
 
     Optional<Judgement.Failure> failure();
 
+    default Optional<Judgement.FollowUp> followUp() {
+        return Optional.empty();
+    }
+
     /// One for each test that was run, in order.
     List<Judgement.CaseResult> cases();
 

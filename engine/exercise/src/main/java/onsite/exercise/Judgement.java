@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A verdict with its evidence. Accepted says that every test passed.
+/// A verdict with its evidence. Accepted says that every test of the known task passed.
 ///
 /// @param testsPassed of those that were run
 /// @param testsTotal in the set, run or not
@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param diagnostics of the compiler, at the candidate's own lines
 /// @param memoryBytesMax above the baseline of the warm process; 0 where it could not be measured
 /// @param sandbox how the run was isolated, such as `bubblewrap+cgroup1`
+/// @param followUp of accepted code that doesn't handle everything beyond the known task
 public record Judgement(
         Verdict verdict,
         ExerciseId exercise,
@@ -24,7 +25,8 @@ public record Judgement(
         Optional<MeasuredComplexity> complexity,
         Timings timings,
         long memoryBytesMax,
-        String sandbox)
+        String sandbox,
+        Optional<FollowUp> followUp)
         implements Judged {
     /// How the message begins if code compiles, but doesn't match the problem's signature.
     public static final String MISFIT = "Your code compiles, but it doesn't fit this problem: ";
@@ -40,6 +42,44 @@ public record Judgement(
             throw new IllegalArgumentException("accepted needs every test passed and no failure");
         }
     }
+
+    /// A judgement without a follow-up.
+    public Judgement(
+            Verdict verdict,
+            ExerciseId exercise,
+            Language language,
+            int testsPassed,
+            int testsTotal,
+            Optional<Failure> failure,
+            List<CaseResult> cases,
+            List<CompilerMessage> diagnostics,
+            Optional<MeasuredComplexity> complexity,
+            Timings timings,
+            long memoryBytesMax,
+            String sandbox) {
+        this(
+                verdict,
+                exercise,
+                language,
+                testsPassed,
+                testsTotal,
+                failure,
+                cases,
+                diagnostics,
+                complexity,
+                timings,
+                memoryBytesMax,
+                sandbox,
+                Optional.empty());
+    }
+
+    /// The question that an interviewer would ask next.
+    ///
+    /// @param question such as `What if the list is empty?`
+    /// @param slow whether the code needs to be faster
+    /// @param failure the input or the line that raises the question; empty if only the measured
+    ///   growth does
+    public record FollowUp(String question, boolean slow, Optional<Failure> failure) {}
 
     /// The verdict in words. Code that compiles, but doesn't match the signature, has a Compile
     /// Error only for scripts.
@@ -173,6 +213,11 @@ public record Judgement(
             return measured.filter(growth -> growth.compareTo(expected) <= 0).isPresent();
         }
 
+        public MeasuredComplexity withExpected(Growth other) {
+            return new MeasuredComplexity(
+                    other, measured, exponent, points, statement, memory, timesReference);
+        }
+
         public MeasuredComplexity withStatement(Optional<Statement> found) {
             return new MeasuredComplexity(
                     expected, measured, exponent, points, found, memory, timesReference);
@@ -224,10 +269,25 @@ public record Judgement(
     /// @param expected the faster growing of the extra memory that is asked for and of what has to
     ///   be held in any case
     /// @param measured empty when the growth was not clear
+    /// @param extra the same without the input; empty in judgements of older versions, and within
+    ///   itself
     public record MeasuredMemory(
-            Growth expected, Optional<Growth> measured, Kind kind, List<Amount> amounts) {
+            Growth expected,
+            Optional<Growth> measured,
+            Kind kind,
+            List<Amount> amounts,
+            Optional<MeasuredMemory> extra) {
         public MeasuredMemory {
             amounts = List.copyOf(amounts);
+        }
+
+        public MeasuredMemory(
+                Growth expected, Optional<Growth> measured, Kind kind, List<Amount> amounts) {
+            this(expected, measured, kind, amounts, Optional.empty());
+        }
+
+        public MeasuredMemory withExtra(MeasuredMemory found) {
+            return new MeasuredMemory(expected, measured, kind, amounts, Optional.of(found));
         }
 
         /// What the bytes are.

@@ -14,6 +14,7 @@ import java.util.Set;
 /// @param processes including threads of the language's own runtime
 /// @param sizesPythonSkips how many of the largest sizes of each scale family. Python is so slow
 ///   that the wrong complexity shows long before them.
+/// @param followUpBans bans that the known task doesn't have: breaking one only earns a follow-up
 public record Limits(
         double factor,
         Duration cpuMin,
@@ -23,7 +24,8 @@ public record Limits(
         long outputBytes,
         int processes,
         int sizesPythonSkips,
-        Set<Ban> bans) {
+        Set<Ban> bans,
+        Set<Ban> followUpBans) {
 
     public static final Limits DEFAULT =
             new Limits(
@@ -35,10 +37,12 @@ public record Limits(
                     1L << 20,
                     64,
                     1,
+                    Set.of(),
                     Set.of());
 
     public Limits {
         bans = Set.copyOf(bans);
+        followUpBans = Set.copyOf(followUpBans);
         if (!(factor > 1)
                 || cpuMin.isNegative()
                 || cpuMin.isZero()
@@ -72,7 +76,8 @@ public record Limits(
                 outputBytes,
                 processes,
                 sizesPythonSkips,
-                bans);
+                bans,
+                followUpBans);
     }
 
     public Limits withOutputBytes(long changed) {
@@ -85,6 +90,7 @@ public record Limits(
                 changed,
                 processes,
                 sizesPythonSkips,
-                bans);
+                bans,
+                followUpBans);
     }
 }

@@ -76,7 +76,14 @@ public sealed interface Signature {
                 requireInverse(method, back);
             }
             if (answer instanceof Answer.Copy copy) {
-                requireCopy(method, copy);
+                requireNodes(method, copy, copy.name());
+            }
+            if (answer instanceof Answer.NodeOf node) {
+                requireNodes(method, node, node.name());
+                if (method.parameters().stream().anyMatch(p -> p.type() != Type.Linked.TREE_NODE)) {
+                    throw new IllegalArgumentException(
+                            "with answer " + node + ", every parameter must be a TreeNode");
+                }
             }
             if (method.result() == Type.Nothing.VOID && answer instanceof Answer.Returned) {
                 throw new IllegalArgumentException(
@@ -126,19 +133,19 @@ public sealed interface Signature {
             }
         }
 
-        private static void requireCopy(Method method, Answer.Copy copy) {
+        private static void requireNodes(Method method, Answer answer, String name) {
             boolean same =
                     method.parameters().stream()
                             .anyMatch(p ->
-                                    p.name().equals(copy.name())
+                                    p.name().equals(name)
                                             && p.type() instanceof Type.Linked
                                             && p.type().equals(method.result()));
             if (!same) {
                 throw new IllegalArgumentException(
                         "answer "
-                                + copy
+                                + answer
                                 + " needs a parameter "
-                                + copy.name()
+                                + name
                                 + " with nodes, and a function that returns the same type");
             }
         }
@@ -267,6 +274,18 @@ public sealed interface Signature {
             }
         }
 
+        /// The returned node of the tree in this argument. A test has each other argument as a
+        /// single node, such as `[5]`, and the function gets the tree's own node with that value,
+        /// if there is one.
+        record NodeOf(String name) implements Answer {
+            private static final String PREFIX = "node of ";
+
+            @Override
+            public String toString() {
+                return PREFIX + name;
+            }
+        }
+
         /// The name of the argument that holds it; empty if it is returned.
         default Optional<String> argument() {
             return Optional.empty();
@@ -279,6 +298,9 @@ public sealed interface Signature {
             }
             if (word.contains("(")) {
                 return new RoundTrip(Method.parse(word));
+            }
+            if (word.startsWith(NodeOf.PREFIX)) {
+                return new NodeOf(word.substring(NodeOf.PREFIX.length()).strip());
             }
             if (word.startsWith(Copy.PREFIX)) {
                 return new Copy(word.substring(Copy.PREFIX.length()).strip());

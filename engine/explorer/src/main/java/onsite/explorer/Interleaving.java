@@ -11,12 +11,32 @@ import onsite.explorer.KataResult.Failed;
 import onsite.explorer.KataResult.Lock;
 import onsite.explorer.KataResult.Place;
 import onsite.explorer.KataResult.Variable;
+import org.jspecify.annotations.Nullable;
 
 /// An order of threads that breaks a class, as the judgement keeps it. Texts may be empty.
 ///
 /// @param about what the threads do, for people
-public record Interleaving(String about, List<Actor> threads, List<Step> steps, List<Stuck> stuck) {
+/// @param account null in judgements of older versions
+public record Interleaving(
+        String about,
+        List<Actor> threads,
+        List<Step> steps,
+        List<Stuck> stuck,
+        @Nullable Account account) {
     private static final JsonMapper JSON = new JsonMapper();
+
+    /// The parts of the failure's message, and the rest of the program.
+    ///
+    /// @param should what should have happened, unless `happened` says it
+    /// @param promise of the statement that is broken
+    /// @param setup the code that runs before the threads start
+    /// @param afterwards calls once all threads have ended
+    public record Account(
+            String happened,
+            String should,
+            String promise,
+            String setup,
+            List<String> afterwards) {}
 
     /// @param calls on the class, as the program makes them
     public record Actor(String name, List<String> calls) {}
@@ -66,7 +86,13 @@ public record Interleaving(String about, List<Actor> threads, List<Step> steps, 
                                     stuck.lock().map(Lock::name).orElse(""),
                                     stuck.lock().map(Lock::holder).orElse(""));
                         })
-                        .toList());
+                        .toList(),
+                new Account(
+                        failed.sentence(),
+                        failed.should(),
+                        failed.promise(),
+                        failed.program().create(),
+                        failed.program().afterwards()));
     }
 
     /// A line for each step, such as `T1, line 6: reads hits: 0`.

@@ -141,13 +141,17 @@ public record Kata(
     /// @param prints a regular expression that everything printed has to match; if it's empty, the
     ///   results have to be those of the reference in some order
     /// @param depth of the search for a bug
+    /// @param promises which one a failure of this program breaks
+    /// @param words what its output means
     public record Program(
             String about,
             String create,
             Map<String, List<String>> threads,
             List<String> afterwards,
             Optional<String> prints,
-            Depth depth) {
+            Depth depth,
+            Promises promises,
+            Glossary words) {
         /// The name under which results and orders show the calls of `afterwards`.
         public static final String AFTERWARDS = "Afterwards";
 
@@ -170,7 +174,9 @@ public record Kata(
                     translated,
                     afterwards.stream().map(translation).toList(),
                     prints,
-                    depth);
+                    depth,
+                    promises,
+                    words);
         }
 
         /// The calls of each thread, and those that come afterwards.

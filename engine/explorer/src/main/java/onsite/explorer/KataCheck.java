@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.exercise.CheckDepth;
+import onsite.exercise.Language;
 import onsite.workshop.Workplace;
 
 /// Judges every version of a kata that its author wrote: those in `correct/` have to pass, and
@@ -52,6 +53,7 @@ public final class KataCheck {
             mistakes.addAll(mistakes(place, translation, own, depth));
         }
         mistake(folder).ifPresent(mistakes::add);
+        mistakes.addAll(promiseMistakes(kata));
         String reference = "correct/reference." + kata.language().extension();
         for (String file : depth == CheckDepth.PROOF ? files(folder) : List.of(reference)) {
             Version version = judge(place, kata, folder, file, 1);
@@ -61,6 +63,34 @@ public final class KataCheck {
                                     file + ": " + mistake + "\n" + KataText.of(version.result())));
         }
         return mistakes;
+    }
+
+    /// Whether each program is tied to a promise, and each listed promise to a program. Reading the
+    /// kata has shown that the statement makes them. A kata may name no promises at all.
+    static List<String> promiseMistakes(Kata kata) {
+        List<Kata.Program> programs =
+                kata.inEachLanguage().stream().flatMap(each -> each.programs().stream()).toList();
+        List<String> named =
+                programs.stream()
+                        .flatMap(program -> program.promises().rules().stream())
+                        .flatMap(rule -> rule.promises().stream())
+                        .toList();
+        if (named.isEmpty() || kata.language() != Language.JAVA) {
+            return List.of();
+        }
+        return Stream.concat(
+                        programs.stream()
+                                .filter(program -> !program.promises().isComplete())
+                                .map(program ->
+                                        "\""
+                                                + program.about()
+                                                + "\" can fail without naming a promise: add"
+                                                + " `otherwise` to `promises`"),
+                        Promises.listed(kata.statement()).values().stream()
+                                .filter(promise -> !named.contains(promise))
+                                .map(promise -> "no program checks \"" + promise + "\""))
+                .distinct()
+                .toList();
     }
 
     /// Such as `3 programs, 4 correct versions, 6 broken versions`.

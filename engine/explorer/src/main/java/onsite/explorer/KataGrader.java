@@ -58,7 +58,9 @@ public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grad
             return judgement(
                     submission,
                     Verdict.JUDGE_ERROR,
-                    Failure.of("Onsite couldn't run your class: " + e, Optional.empty()),
+                    Failure.of(
+                            KataResult.Undecided.ownFault(String.valueOf(e.getMessage())).reason(),
+                            Optional.empty()),
                     Timings.NONE);
         }
     }
@@ -131,7 +133,7 @@ public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grad
                 Optional.empty(),
                 Optional.of(TextNode.valueOf(order.text()).toString()),
                 Optional.empty(),
-                failed.sentence(),
+                failed.message(),
                 Optional.empty());
     }
 

@@ -40,7 +40,16 @@ final class KataReader {
             int minutes,
             String type,
             Optional<YamlValue> knownAs,
+            Optional<YamlValue> promises,
+            Optional<YamlValue> words,
             List<ProgramEntry> programs) {
+        ProgramEntry.Shared shared(String statement) {
+            return new ProgramEntry.Shared(
+                    statement,
+                    promises.map(value -> Promises.read(value, statement)).orElse(Promises.NONE),
+                    words.map(Glossary::read).orElse(Glossary.NONE));
+        }
+
         Map<String, String> namesElsewhere() {
             var names = new HashMap<String, String>();
             knownAs.flatMap(YamlValue::entries)
@@ -98,6 +107,7 @@ final class KataReader {
                 return Optional.empty();
             }
             KataFile kata = file.get();
+            ProgramEntry.Shared shared = kata.shared(statement);
             var java =
                     new Kata(
                             new Slug(path.getFileName().toString()),
@@ -109,7 +119,7 @@ final class KataReader {
                             kata.minutes,
                             kata.type,
                             kata.namesElsewhere(),
-                            ProgramEntry.programs(kata.programs, Language.JAVA),
+                            ProgramEntry.programs(kata.programs, Language.JAVA, shared),
                             statement,
                             starter.group(1),
                             given,
@@ -118,7 +128,8 @@ final class KataReader {
                             broken,
                             List.of());
             return Optional.of(
-                    java.with(translations(java, kata.programs, path, folder, diagnostics)));
+                    java.with(
+                            translations(java, kata.programs, shared, path, folder, diagnostics)));
         } catch (UnreadableException e) {
             diagnostics.add(path, e);
             return Optional.empty();
@@ -139,6 +150,7 @@ final class KataReader {
     private static List<Kata> translations(
             Kata java,
             List<ProgramEntry> entries,
+            ProgramEntry.Shared shared,
             Path path,
             Folder folder,
             Diagnostics diagnostics)
@@ -147,16 +159,16 @@ final class KataReader {
         for (Language language : List.of(Language.PYTHON, Language.GO)) {
             if (folder.has(language.id())) {
                 Folder own = folder.folder(language.id());
-                List<Kata.Program> shared = ProgramEntry.programs(entries, language);
+                List<Kata.Program> common = ProgramEntry.programs(entries, language, shared);
                 var programs =
                         new ArrayList<>(
                                 language == Language.GO
-                                        ? GoKata.programs(shared)
-                                        : PythonKata.programs(shared));
+                                        ? GoKata.programs(common)
+                                        : PythonKata.programs(common));
                 if (own.has(PROGRAMS)) {
                     binder(diagnostics, path.resolve(language.id()).resolve(PROGRAMS))
                             .read(own.read(PROGRAMS), ProgramsFile.class)
-                            .map(file -> ProgramEntry.programs(file.programs, language))
+                            .map(file -> ProgramEntry.programs(file.programs, language, shared))
                             .ifPresent(programs::addAll);
                 }
                 translations.add(java.translated(language, programs, own));

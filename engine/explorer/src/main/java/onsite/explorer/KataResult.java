@@ -22,20 +22,43 @@ public sealed interface KataResult {
     /// We can't tell whether it's right, which is no verdict on it.
     ///
     /// @param reason a sentence for the candidate
-    record Undecided(String reason) implements KataResult {}
+    record Undecided(String reason) implements KataResult {
+        /// @param error of our test program or scheduler
+        static Undecided ownFault(String error) {
+            return new Undecided(
+                    "Onsite failed while it was testing your class, so there's no verdict. The bug"
+                            + " is in Onsite, not in your code: "
+                            + error);
+        }
+    }
 
     /// An order of threads shows a bug.
     ///
     /// @param name in a few words, such as `Deadlock`
     /// @param sentence what happened
+    /// @param should what should have happened; empty if the sentence says it
+    /// @param promise of the statement that it breaks; empty if the kata names none
     /// @param steps the shortest order that shows it
     /// @param stuck threads that wait forever
     record Failed(
-            String name, String sentence, Kata.Program program, List<Step> steps, List<Stuck> stuck)
+            String name,
+            String sentence,
+            String should,
+            String promise,
+            Kata.Program program,
+            List<Step> steps,
+            List<Stuck> stuck)
             implements KataResult {
         public Failed {
             steps = List.copyOf(steps);
             stuck = List.copyOf(stuck);
+        }
+
+        /// What happened, what should have happened, and the promise.
+        String message() {
+            return (sentence + " " + should).strip()
+                    + (promise.isEmpty() ? "" : " Broken promise: \"" + promise + "\"")
+                            .replace('\n', ' ');
         }
     }
 

@@ -29,7 +29,7 @@ final class KataText {
             case Failed failed ->
                     failed.name()
                             + ". "
-                            + failed.sentence()
+                            + failed.message()
                             + "\n"
                             + failed.program().about()
                             + "\n"

@@ -14,6 +14,8 @@ import onsite.exercise.Language;
 /// A program as its author writes it. `content/threads/README.md` explains the keys.
 ///
 /// @param pick makes one program of every combination of so many threads
+/// @param promise that its failures break, where the kata's rules would name the wrong one
+/// @param words what its output means, where the kata's glossary would be wrong
 /// @param except languages that don't get it
 record ProgramEntry(
         String about,
@@ -22,36 +24,48 @@ record ProgramEntry(
         Optional<String> afterwards,
         Optional<String> prints,
         Optional<Integer> pick,
+        Optional<YamlValue> promise,
+        Optional<YamlValue> words,
         boolean large,
         List<Language> except) {
     private static final Pattern THREAD = Pattern.compile("[A-Z][A-Za-z0-9 ]{0,11}");
 
-    static List<Kata.Program> programs(List<ProgramEntry> entries, Language language) {
+    /// What the programs of a kata have in common.
+    record Shared(String statement, Promises promises, Glossary words) {}
+
+    static List<Kata.Program> programs(
+            List<ProgramEntry> entries, Language language, Shared shared) {
         return entries.stream()
                 .filter(entry -> !entry.except.contains(language))
-                .flatMap(entry -> entry.programs().stream())
+                .flatMap(entry -> entry.programs(shared).stream())
                 .toList();
     }
 
-    private List<Kata.Program> programs() {
+    private List<Kata.Program> programs(Shared shared) {
         var calls = new LinkedHashMap<String, List<String>>();
         threads.entries()
                 .orElse(Map.of())
                 .forEach((name, value) ->
                         value.text().ifPresent(text -> calls.put(name, ProgramSource.calls(text))));
+        Promises promises =
+                promise.map(value -> Promises.read(value, shared.statement))
+                        .orElse(Promises.NONE)
+                        .before(shared.promises.withCrashes(shared.statement));
+        Glossary glossary = words.map(Glossary::read).orElse(Glossary.NONE).before(shared.words);
         if (pick.isEmpty()) {
-            return List.of(program(calls));
+            return List.of(program(calls, promises, glossary));
         }
         return combinations(List.copyOf(calls.values()), pick.get()).stream()
-                .map(picked -> program(numbered(picked)))
+                .map(picked -> program(numbered(picked), promises, glossary))
                 .toList();
     }
 
-    private Kata.Program program(Map<String, List<String>> calls) {
+    private Kata.Program program(
+            Map<String, List<String>> calls, Promises promises, Glossary glossary) {
         List<String> last = afterwards.map(ProgramSource::calls).orElse(List.of());
         Kata.Depth depth =
                 large ? Kata.Depth.LARGE : pick.isPresent() ? Kata.Depth.PICKED : Kata.Depth.FULL;
-        return new Kata.Program(about, create, calls, last, prints, depth);
+        return new Kata.Program(about, create, calls, last, prints, depth, promises, glossary);
     }
 
     /// The order doesn't matter, and the same one may be picked several times.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +67,7 @@ final class Report {
                     rejected(Integer.parseInt(first[1]), Integer.parseInt(first[2]), first[3]);
             case "misfit" -> rejected(0, 0, Judgement.MISFIT + first[1]);
             case "unsupported" -> new Undecided(unsupported(first[1], first[2]));
+            case "own fault" -> Undecided.ownFault(first[1]);
             case "failed" -> failed(first, lines);
             case "broken rule" -> brokenRule(first, lines);
             default -> throw new IOException("unknown answer: " + first[0]);
@@ -97,8 +99,14 @@ final class Report {
                         line[4].isEmpty()
                                 ? Optional.empty()
                                 : Optional.of(new Variable(line[4], line[5]));
-                steps.add(new Step(line[1], place(line[2], line[3]), line[3], variable));
-            } else {
+                Place place = place(line[2], line[3]);
+                // The only variable that such a program reads is the clock it hands over.
+                String what =
+                        place.line() == 0 && program(first).create().contains("time.get()")
+                                ? line[3].replaceFirst("^reads (\\d+)$", "reads the clock: $1")
+                                : line[3];
+                steps.add(new Step(line[1], place, what, variable));
+            } else if (line[0].equals("stuck")) {
                 Optional<Lock> lock =
                         line[4].isEmpty()
                                 ? Optional.empty()
@@ -106,8 +114,30 @@ final class Report {
                 stuck.add(new Stuck(line[1], place(line[2], line[3]), line[3], lock));
             }
         }
+        return worded(first, lines, program(first), steps, stuck);
+    }
+
+    private Kata.Program program(String[] first) {
+        return kata.programs().get(Integer.parseInt(first[1]));
+    }
+
+    private static Failed worded(
+            String[] first,
+            List<String[]> lines,
+            Kata.Program program,
+            List<Step> steps,
+            List<Stuck> stuck) {
+        var facts = new HashMap<String, List<String>>();
+        lines.forEach(line -> facts.put(line[0], List.of(line).subList(1, line.length)));
+        var words = FailureWords.of(program, first[2], first[3], facts, steps, stuck);
         return new Failed(
-                first[2], first[3], kata.programs().get(Integer.parseInt(first[1])), steps, stuck);
+                words.name(),
+                words.happened(),
+                words.should(),
+                words.promise(),
+                program,
+                words.steps(),
+                stuck);
     }
 
     /// One thread was enough to find it.
@@ -115,11 +145,12 @@ final class Report {
         var calls = new ArrayList<String>();
         var steps = new ArrayList<Step>();
         for (String[] line : lines) {
-            calls.add(line[1]);
-            steps.add(new Step("T", new Place("", 0, ""), line[2], Optional.empty()));
+            if (line[0].equals("call")) {
+                calls.add(line[1]);
+                steps.add(new Step("T", new Place("", 0, ""), line[2], Optional.empty()));
+            }
         }
-        Kata.Program program = kata.programs().get(Integer.parseInt(first[1]));
-        return new Failed(first[2], first[3], Sequences.shown(program, calls), steps, List.of());
+        return worded(first, lines, Sequences.shown(program(first), calls), steps, List.of());
     }
 
     private Place place(String where, String what) {

@@ -97,6 +97,8 @@ record Sequences(List<List<Integer>> all, boolean interrupts) {
                 threads,
                 List.of(),
                 program.prints(),
-                program.depth());
+                program.depth(),
+                program.promises(),
+                program.words());
     }
 }

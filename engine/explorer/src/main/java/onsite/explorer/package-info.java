@@ -8,6 +8,10 @@
 /// one thread, and compares them with the reference solution. That finds broken rules, such as a
 /// token that comes back too late.
 ///
+/// [FailureWords] puts a failure into words for all languages: [Promises] picks the promise of the
+/// statement that it breaks, [WrongOutput] finds the first wrong word, and [Waiting] tells why
+/// threads are stuck.
+///
 /// What runs in the sandbox is in [onsite.explorer.inside] for Java, and in the resource folders
 /// `go` and `python`. [PythonKata] and [GoKata] translate the programs of a kata. `weaver.py` lists
 /// the modules of Python's standard library that a class may import, and `standins.py` replaces

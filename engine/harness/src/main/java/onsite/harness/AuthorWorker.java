@@ -28,6 +28,8 @@ import onsite.exercise.Signature;
 /// | `tests` | | for each test `test`, its kind, size, name and input, each on a line; then `ok` |
 /// | `spare` | a count | for each further random input `test` and the input; then `ok` |
 /// | `valid` | input | `ok` or `no` |
+/// | `has-known` | | `ok`, or `no` if every valid input is part of the known task |
+/// | `known-each` | a count, then so many valid inputs | for each input `test` and its follow-up question, if any; then `ok` |
 /// | `check` | input, expected, actual | `ok` or `no` |
 /// | `valid-each` | a count, then so many inputs | a letter for each: `y`es, `n`o, `b`roken |
 /// | `check-each` | a count, then input, expected and actual so many times | the same |
@@ -94,6 +96,15 @@ public final class AuthorWorker {
                 }
                 case "valid" ->
                         suite.valid(in.require()).map(reason -> "no " + reason).orElse("ok");
+                case "has-known" -> suite.hasKnown() ? "ok" : "no such method";
+                case "known-each" -> {
+                    for (String input : lines(in, in.requireCount())) {
+                        String question = suite.followUp(input).orElse("");
+                        write(replies, "test"); // thousands of lines, so only "ok" flushes
+                        write(replies, question);
+                    }
+                    yield "ok";
+                }
                 case "check" ->
                         suite.check(in.require(), in.require(), in.require())
                                 .map(reason -> "no " + reason)
@@ -161,7 +172,11 @@ public final class AuthorWorker {
     }
 
     private static void send(OutputStream replies, String line) throws IOException {
-        replies.write((line.replace('\n', ' ') + "\n").getBytes(StandardCharsets.UTF_8));
+        write(replies, line);
         replies.flush();
+    }
+
+    private static void write(OutputStream replies, String line) throws IOException {
+        replies.write((line.replace('\n', ' ') + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

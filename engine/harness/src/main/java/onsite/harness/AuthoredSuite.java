@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
 import onsite.tests.Calls;
@@ -18,13 +19,15 @@ import onsite.tests.Suite;
 import onsite.tests.TestSuite;
 import org.jspecify.annotations.Nullable;
 
-/// A loaded `Tests.java`: its suite, and its `valid` and `check` methods called with typed values.
+/// A loaded `Tests.java`: its suite, and its `valid`, `known` and `check` methods called with typed
+/// values.
 final class AuthoredSuite {
     private final Codec codec = new Codec(new AuthorValues());
     private final AuthorInputs inputs = new AuthorInputs(codec);
     private final Signature signature;
     private final TestSuite suite;
     private final Method valid;
+    private final @Nullable Method known;
     private final @Nullable Method check;
 
     /// A test whose input is canonical JSON.
@@ -40,6 +43,7 @@ final class AuthoredSuite {
                                         "Tests.java has no method valid: write static void valid("
                                                 + writtenParameters()
                                                 + ") with a require for each constraint"));
+        this.known = named("known").filter(it -> it.getReturnType() == void.class).orElse(null);
         this.check = named("check").orElse(null);
     }
 
@@ -110,7 +114,19 @@ final class AuthoredSuite {
                             test.name(),
                             input(test)));
         }
-        shapes(defined).all().forEach(receiver);
+        if (known == null) {
+            shapes(defined).all().forEach(receiver);
+            return;
+        }
+        // The verdict gets a full set of shapes, up to the known task's own sizes and numbers.
+        Suite inside = defined.within(input -> isKnown(written(input.arguments())));
+        shapes(inside, this::isKnown).all().forEach(receiver);
+        for (Written test : shapes(defined).all()) {
+            if (!isKnown(test.input())) {
+                String name = test.size() > 0 ? test.name() : "follow-up " + test.name();
+                receiver.accept(new Written(test.kind(), test.size(), name, test.input()));
+            }
+        }
     }
 
     /// More inputs from the generators of the random tests, without duplicates.
@@ -119,12 +135,16 @@ final class AuthoredSuite {
     }
 
     private ShapeTests shapes(Suite defined) {
+        return shapes(defined, _ -> true);
+    }
+
+    private ShapeTests shapes(Suite defined, Predicate<String> wanted) {
         return new ShapeTests(
                 signature,
                 defined,
                 input -> {
                     String json = written(input.arguments());
-                    return valid(json).isEmpty() ? Optional.of(json) : Optional.empty();
+                    return Optional.of(json).filter(_ -> valid(json).isEmpty()).filter(wanted);
                 });
     }
 
@@ -216,6 +236,19 @@ final class AuthoredSuite {
     /// The first constraint that the input breaks.
     Optional<String> valid(String input) {
         return call(valid, "valid", readInput(input));
+    }
+
+    boolean hasKnown() {
+        return known != null;
+    }
+
+    /// The question that a valid input raises; empty if it's part of the known task.
+    Optional<String> followUp(String input) {
+        return known == null ? Optional.empty() : call(known, "known", readInput(input));
+    }
+
+    private boolean isKnown(String input) {
+        return followUp(input).isEmpty();
     }
 
     /// Why the answer is wrong.

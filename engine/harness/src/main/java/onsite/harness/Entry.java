@@ -78,7 +78,14 @@ final class Entry {
         }
         Operation operation = operation(function.method().name());
         var in = new Columns(test, codec, nodes);
-        return new Prepared(operation, arguments(operation.parameters(), 1, in)[0]);
+        @Nullable Object[] arguments = arguments(operation.parameters(), 1, in)[0];
+        if (function.answer() instanceof Signature.Answer.NodeOf(String tree)) {
+            Object root = arguments[function.position(tree)];
+            for (int i = 0; i < arguments.length; i++) {
+                arguments[i] = nodes.inTree(root, arguments[i]);
+            }
+        }
+        return new Prepared(operation, arguments);
     }
 
     Life read(Signature.ClassOf type, byte[] test) {

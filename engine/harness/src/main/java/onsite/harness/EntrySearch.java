@@ -72,13 +72,9 @@ final class EntrySearch {
 
     private static final int OTHER = 3;
 
-    /// The class that the judge adds to solutions with the signature of a well-known problem. It
-    /// comes before all others.
-    static final String ADAPTER = "ForOnsite";
-
     private static int rank(String asked, Optional<String> knownAs, String name) {
         String simple = simple(name);
-        if (simple.equals(ADAPTER)) {
+        if (simple.equals(Names.ADAPTER)) {
             return -1;
         }
         if (simple.equals(asked)) {

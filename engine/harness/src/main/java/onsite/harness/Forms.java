@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The Java types that can represent one value: `int[]`, `Integer[]` and `List<Integer>`, or
 /// `String` and `char[]`. A submission from elsewhere may use a different one than the signature.
 ///
-/// A type fits only if it can hold every value: `long` can hold an `int`, but not vice versa.
+/// `int` and `long` stand in for each other. A test fails if its value doesn't fit in an `int`.
 final class Forms {
     private static final List<Class<?>> WHOLE = List.of(int.class, long.class);
     private static final List<Class<?>> TEXTS =
@@ -27,12 +27,13 @@ final class Forms {
         this.codec = codec;
     }
 
-    /// Whether a parameter declared like this accepts every value of the type.
+    /// Whether a parameter declared like this accepts values of the type.
     boolean isTaken(onsite.exercise.Type type, Type declared) {
         if (type instanceof Scalar scalar) {
             Class<?> bare = unboxed(raw(declared));
             return switch (scalar) {
                 case INT -> WHOLE.contains(bare) || bare.equals(double.class);
+                case LONG -> WHOLE.contains(bare);
                 case STRING -> TEXTS.contains(bare);
                 default -> bare.equals(codec.classOf(type));
             };
@@ -70,6 +71,8 @@ final class Forms {
     }
 
     /// The same value as it is declared.
+    ///
+    /// @throws WrongShape if a number is too large for its declared type
     @Nullable Object given(onsite.exercise.Type type, @Nullable Object value, Type declared) {
         onsite.exercise.@Nullable Type element = elementOf(type);
         Class<?> raw = raw(declared);
@@ -101,6 +104,12 @@ final class Forms {
     private static Object scalar(Object value, Class<?> bare) {
         if (value instanceof Integer number && bare.equals(long.class)) {
             return number.longValue();
+        }
+        if (value instanceof Long number && bare.equals(int.class)) {
+            if (number.longValue() != number.intValue()) {
+                throw new WrongShape("the input " + number + " doesn't fit in an int: use long");
+            }
+            return number.intValue();
         }
         if (value instanceof Integer number && bare.equals(double.class)) {
             return number.doubleValue();

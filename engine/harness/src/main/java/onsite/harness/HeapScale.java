@@ -25,29 +25,40 @@ final class HeapScale {
 
     /// @param allocated bytes
     /// @param live bytes; 0 if nobody looked
-    record Weight(long allocated, long live) {}
+    /// @param input the bytes that were allocated before the first call
+    record Weight(long allocated, long live, long input) {}
+
+    /// A test whose input is in memory.
+    private interface Loaded {
+        @Nullable Object run() throws InvocationTargetException;
+    }
 
     /// @param looks how often what is live is looked at, each for a full collection; with 0 the
     ///   test is run once, otherwise twice
     /// @throws InvocationTargetException with whatever the submission threw
     Weight weigh(byte[] test, int looks) throws InvocationTargetException, InterruptedException {
         long before = threads.getTotalThreadAllocatedBytes();
-        var _ = run(test);
+        Loaded loaded = load(test);
+        long input = threads.getTotalThreadAllocatedBytes() - before;
+        var _ = loaded.run();
         long allocated = threads.getTotalThreadAllocatedBytes() - before;
-        return new Weight(allocated, looks == 0 ? 0 : live(test, allocated / (looks + 1)));
+        return new Weight(allocated, looks == 0 ? 0 : live(test, allocated / (looks + 1)), input);
     }
 
-    private @Nullable Object run(byte[] test) throws InvocationTargetException {
+    private Loaded load(byte[] test) {
         if (signature instanceof Signature.Function function) {
-            return entry.call(function, entry.read(function, test));
+            Entry.Prepared call = entry.read(function, test);
+            return () -> entry.call(function, call);
         }
         Entry.Life life = entry.read((Signature.ClassOf) signature, test);
         var results = new ArrayList<@Nullable Object>(life.calls().size());
-        Object target = entry.construct(life.arguments());
-        for (Entry.Prepared call : life.calls()) {
-            results.add(Entry.call(target, call));
-        }
-        return results;
+        return () -> {
+            Object target = entry.construct(life.arguments());
+            for (Entry.Prepared call : life.calls()) {
+                results.add(Entry.call(target, call));
+            }
+            return results;
+        };
     }
 
     private long live(byte[] test, long share)
@@ -60,7 +71,7 @@ final class HeapScale {
             while (!looking.begun) {
                 Thread.onSpinWait();
             }
-            var _ = run(test);
+            var _ = load(test).run();
         } finally {
             looking.over = true;
             thread.join();

@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +34,14 @@ final class JavaSources implements AutoCloseable {
     private static final int MESSAGES_MAX = 20;
     private static final int MESSAGE_CHARACTERS_MAX = 4_000;
     private static final String AMBIGUOUS = "compiler.err.ref.ambiguous";
+
+    /// javac says the same of a misspelled variable, as in `nod.next.val`. So the name has to start
+    /// like a library's.
+    private static final Pattern NO_PACKAGE =
+            Pattern.compile(
+                    "package ((?:(?:com|org|io|net|edu|it\\.unimi|gnu|javax|javafx|jakarta|android|kotlin"
+                            + "|scala)\\.|lombok|junit)[\\w.]*) does not exist");
+
     private static final Pattern PUBLIC_TYPE =
             Pattern.compile(
                     "^[ \\t]*public\\s+(?:(?:final|abstract|sealed|non-sealed|strictfp)\\s+)*+(?:class|interface|enum|record)\\s+(\\w+)",
@@ -157,7 +166,29 @@ final class JavaSources implements AutoCloseable {
         if (!success && messages.isEmpty()) {
             return gaveUp(); // javac swallows its own stack overflow and says nothing
         }
+        List<Message> missing = mode == Mode.SOLUTION ? missingLibraries(messages) : List.of();
+        if (!missing.isEmpty()) {
+            return new Result(false, false, missing, Map.of()); // they cause most other errors
+        }
         return new Result(success, false, messages, success ? outputs.classes() : Map.of());
+    }
+
+    private static List<Message> missingLibraries(List<Message> messages) {
+        var missing = new LinkedHashMap<String, Message>();
+        for (Message each : messages) {
+            Matcher name = NO_PACKAGE.matcher(each.text());
+            if (name.matches()) {
+                String sentence =
+                        "the library "
+                                + name.group(1)
+                                + " is missing: Onsite has Java's standard library and"
+                                + " javafx.util.Pair";
+                missing.putIfAbsent(
+                        sentence,
+                        new Message(each.file(), each.line(), each.column(), true, sentence));
+            }
+        }
+        return List.copyOf(missing.values());
     }
 
     /// The source nests too deeply, or needs more memory than a compilation is given. What state

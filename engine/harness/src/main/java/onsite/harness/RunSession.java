@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// The judge sends the nonce, the signature, the classes, then a [Frame] for each test. For each
 /// test one line goes back: the nonce, a kind, the CPU time of the call in nanoseconds, and the
 /// payload. If a test is weighed, the payload of its `ok` is the [HeapScale.Weight],
-/// `[allocated,live]`.
+/// `[allocated,live,input]`.
 ///
 /// | kind    | payload |
 /// |---------|---------|
@@ -201,7 +201,10 @@ final class RunSession {
     private void weigh(HeapScale scale, Frame frame) throws IOException {
         try {
             HeapScale.Weight weight = scale.weigh(frame.body(), frame.kind() - Frame.WEIGH);
-            send("ok", 0, "[" + weight.allocated() + "," + weight.live() + "]");
+            send(
+                    "ok",
+                    0,
+                    "[" + weight.allocated() + "," + weight.live() + "," + weight.input() + "]");
         } catch (InvocationTargetException e) {
             send("error", 0, described(e.getCause() == null ? e : e.getCause()));
         } catch (InterruptedException | RuntimeException | Error e) {

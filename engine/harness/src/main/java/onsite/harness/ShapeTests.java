@@ -24,6 +24,7 @@ import onsite.tests.variants.Variants;
 /// - Large ones make solutions slow that only seem fast, because they soon find what they look for
 ///   in random inputs. There are few, because each costs everybody time: one for each shape that
 ///   the package's own large tests don't have yet.
+/// - Deeply nested ones make parsers slow that scan or copy the inner part at each level.
 /// - Many small ones find mistakes that show in one input out of a hundred or a thousand. Half of
 ///   them have the largest numbers that the constraints allow.
 /// - A few have numbers that are huge and close together.
@@ -39,6 +40,9 @@ final class ShapeTests {
 
     /// How much smaller inputs are in Python.
     private static final int PYTHON_PART = 2;
+
+    /// Enough to find out quickly that a nesting doesn't fit.
+    private static final int PROBE_SIZE = 100;
 
     private static final int SMALL_MAX = 180;
     private static final int SMALL_TRIES = 10 * SMALL_MAX;
@@ -86,6 +90,7 @@ final class ShapeTests {
         tests.addAll(crowded());
         tests.addAll(longer());
         tests.addAll(large());
+        tests.addAll(nested());
         return tests;
     }
 
@@ -93,8 +98,10 @@ final class ShapeTests {
     ///
     /// @param name of the shape's tests, without their size
     Optional<String> scaled(String name, int size) {
+        var variants = new ArrayList<>(Variants.of(signature));
+        variants.addAll(Variants.nested(signature));
         for (Family family : suite.scaleFamilies()) {
-            for (Variant<Input> variant : Variants.of(signature)) {
+            for (Variant<Input> variant : variants) {
                 if (name(family, variant).equals(name)) {
                     return changed(variant, () -> family.make(size));
                 }
@@ -141,6 +148,33 @@ final class ShapeTests {
                 String profile = Profile.of(variant.change().apply(family.make(size)));
                 if (profiles.add(profile) && written.add(whole.get())) {
                     int part = size / PYTHON_PART;
+                    changed(variant, () -> family.make(part))
+                            .ifPresent(json -> tests.add(test(family, variant, part, json)));
+                    tests.add(test(family, variant, size, whole.get()));
+                    found++;
+                }
+                break;
+            }
+        }
+        return tests;
+    }
+
+    /// Not capped like other large shapes: a level takes several characters, and scanning them is
+    /// quick.
+    private List<AuthoredSuite.Written> nested() {
+        var tests = new ArrayList<AuthoredSuite.Written>();
+        int found = 0;
+        for (Variant<Input> variant : Variants.nested(signature)) {
+            for (Family family : suite.scaleFamilies()) {
+                int size = family.largest() / LARGE_PART;
+                int part = size / PYTHON_PART;
+                if (found == LARGE_MAX
+                        || changed(variant, () -> family.make(Math.min(part, PROBE_SIZE)))
+                                .isEmpty()) {
+                    continue;
+                }
+                Optional<String> whole = changed(variant, () -> family.make(size));
+                if (whole.isPresent() && written.add(whole.get())) {
                     changed(variant, () -> family.make(part))
                             .ifPresent(json -> tests.add(test(family, variant, part, json)));
                     tests.add(test(family, variant, size, whole.get()));

@@ -201,6 +201,28 @@ final class SubmissionNodes implements Nodes {
         return nodes.length == 0 ? null : nodes[0];
     }
 
+    /// The tree's node with the value of `node`, or `node` itself if it has none.
+    @Nullable Object inTree(@Nullable Object root, @Nullable Object node) {
+        if (root == null || node == null) {
+            return node;
+        }
+        NodeAccess access = shape(Type.Linked.TREE_NODE).nodes();
+        var waiting = new ArrayList<>(List.of(root));
+        while (!waiting.isEmpty()) {
+            Object next = waiting.removeLast();
+            if (access.value(next) == access.value(node)) {
+                return next;
+            }
+            for (int side = 0; side < 2; side++) {
+                Object child = access.link(next, side);
+                if (child != null) {
+                    waiting.add(child);
+                }
+            }
+        }
+        return node;
+    }
+
     @Override
     public void write(Type.Linked type, Object first, StringBuilder out) {
         Shape shape = shape(type);

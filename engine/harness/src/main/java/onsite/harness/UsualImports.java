@@ -17,6 +17,10 @@ final class UsualImports {
     private static final Pattern STREAM = Pattern.compile("Stream\\b|\\bCollectors?\\b");
     private static final Pattern MATH =
             Pattern.compile("\\bBig(?:Integer|Decimal)\\b|\\bRoundingMode\\b|\\bMathContext\\b");
+    private static final Pattern ATOMIC = Pattern.compile("\\bAtomic[A-Z]");
+    private static final Pattern CONCURRENT =
+            Pattern.compile("\\bConcurrent[A-Z]|\\bThreadLocalRandom\\b");
+    private static final Pattern REGEX = Pattern.compile("\\bPattern\\.[a-z]");
     private static final int TAB = 8;
 
     private final String text;
@@ -33,6 +37,9 @@ final class UsualImports {
         add("java.util.function.*", FUNCTION.matcher(bare).find(), imports);
         add("java.util.stream.*", STREAM.matcher(bare).find(), imports);
         add("java.math.*", MATH.matcher(bare).find(), imports);
+        add("java.util.concurrent.*", CONCURRENT.matcher(bare).find(), imports);
+        add("java.util.concurrent.atomic.*", ATOMIC.matcher(bare).find(), imports);
+        add("java.util.regex.*", REGEX.matcher(bare).find(), imports);
         add("javafx.util.*", UsualPair.isMissing(source), imports);
         while (imports.length() % TAB != 0) { // so that a tab after them ends at the same column
             imports.append(' ');

@@ -6,6 +6,6 @@ public final class InvalidInput extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     InvalidInput(String message) {
-        super(message);
+        super(message, null, false, false); // thousands are thrown while tests are made
     }
 }

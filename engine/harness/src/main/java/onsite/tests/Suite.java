@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Collects the tests of a package, in the order in which they will be run.
@@ -115,6 +116,22 @@ public final class Suite {
         }
         return new TestInput(
                 Kind.SCALE, family + " n=" + n, n, () -> generator.make(Rand.of(family, n), n));
+    }
+
+    /// The same families, without tests. A scale family ends at its largest size that passes the
+    /// filter, and is left out if none does.
+    public Suite within(Predicate<Input> filter) {
+        var within = new Suite();
+        within.randomFamilies.addAll(randomFamilies);
+        for (Family family : scaleFamilies) {
+            tests.reversed().stream()
+                    .filter(test -> test.name().equals(family.name() + " n=" + test.size()))
+                    .filter(test -> filter.test(test.input().get()))
+                    .findFirst()
+                    .map(test -> new Family(family.name(), test.size(), family.generator()))
+                    .ifPresent(within.scaleFamilies::add);
+        }
+        return within;
     }
 
     public List<Family> randomFamilies() {

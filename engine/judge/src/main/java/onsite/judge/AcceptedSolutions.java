@@ -63,13 +63,13 @@ public final class AcceptedSolutions {
 
     /// Whether a packaged submission is the brute force, which is spared the large tests.
     public static boolean isBruteForce(PackagedSubmission submission) {
-        return submission.expected() == Verdict.ACCEPTED
+        return submission.solvesEverything()
                 && submission.file().getFileName().toString().equals(BRUTE_FORCE);
     }
 
     /// Whether a packaged submission is the reference in its language.
     public static boolean isReference(PackagedSubmission submission) {
-        return submission.expected() == Verdict.ACCEPTED
+        return submission.solvesEverything()
                 && submission
                         .file()
                         .getFileName()

@@ -5,8 +5,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeSet;
 import onsite.exercise.Ban;
 import onsite.exercise.Judgement.Failure;
+import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.judge.explain.ExtraMemory;
@@ -16,6 +18,7 @@ import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
 
 /// Rejects right answers that were found in a way that the statement forbids, and names the line.
+/// Breaking a ban that the known task doesn't have only earns a follow-up.
 ///
 /// Extra memory needs two pieces of evidence: a line that creates something which can grow, and a
 /// count of bytes that shows that it does.
@@ -55,6 +58,39 @@ final class Bans {
         }
     }
 
+    /// The first of the follow-up bans that accepted code breaks.
+    Optional<FollowUp> followUp(Explanations.Judged judged)
+            throws IOException, InterruptedException, PackageFault {
+        for (Ban ban : new TreeSet<>(judged.problem().limits().followUpBans())) {
+            Optional<BannedCode.Use> use =
+                    new BannedCode(judged.submission(), judged.problem().signature()).find(ban);
+            if (use.isPresent() && (ban != Ban.EXTRA_MEMORY || excess(judged).isPresent())) {
+                String does =
+                        switch (ban) {
+                            case CHANGING_INPUT -> "modifies the input";
+                            case EXTRA_MEMORY -> "allocates memory that grows with the input";
+                            default -> "uses " + use.get().code();
+                        };
+                Failure line = Failure.of("your code " + does, Optional.of(use.get().line()));
+                return Optional.of(new FollowUp(question(ban), false, Optional.of(line)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String question(Ban ban) {
+        return switch (ban) {
+            case ADDITION -> "Can you do it without + and -?";
+            case DIVISION -> "Can you do it without division?";
+            case LIBRARY_SORT -> "Can you do it without the library's sort?";
+            case LIBRARY_BIT_COUNT -> "Can you count the bits yourself?";
+            case LIBRARY_SQUARE_ROOT -> "Can you find the root yourself?";
+            case LIBRARY_POWER, POWER_FUNCTION -> "Can you compute the power yourself?";
+            case CHANGING_INPUT -> "Can you do it without modifying the input?";
+            case EXTRA_MEMORY -> "Can you do it with O(1) extra space?";
+        };
+    }
+
     private Optional<String> breach(Ban ban, BannedCode.Use use, Explanations.Judged judged)
             throws IOException, InterruptedException, PackageFault {
         String uses = "line " + use.line() + " uses " + use.code() + ", and the problem ";
@@ -64,7 +100,8 @@ final class Bans {
             case LIBRARY_SORT -> Optional.of(uses + "doesn't allow the library's sort");
             case LIBRARY_BIT_COUNT -> Optional.of(uses + "asks you to count the bits yourself");
             case LIBRARY_SQUARE_ROOT -> Optional.of(uses + "asks you to find the root yourself");
-            case LIBRARY_POWER -> Optional.of(uses + "asks you to compute the power yourself");
+            case LIBRARY_POWER, POWER_FUNCTION ->
+                    Optional.of(uses + "asks you to compute the power yourself");
             case CHANGING_INPUT ->
                     Optional.of(
                             "line "

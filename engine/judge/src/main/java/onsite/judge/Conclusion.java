@@ -215,6 +215,18 @@ final class Conclusion {
                 Optional.of(threw.line()).filter(line -> line > 0));
     }
 
+    private static String unfinished(RunLog log) {
+        String elapsed = seconds(log.elapsed().toNanos() / 1_000);
+        return log.wasBusyTooLong()
+                ? "no single test was too slow, but only %d tests finished in %s"
+                        .formatted(log.outcomes().size(), elapsed)
+                : "it did not finish within "
+                        + elapsed
+                        + " and used "
+                        + seconds(log.cpuMicrosOfUnanswered())
+                        + " of CPU time: it sleeps, or waits for something that never comes";
+    }
+
     private Finding ended(RunLog log, int test, TestCase running) {
         return switch (log.ending()) {
             case COMPLETE, FAILED ->
@@ -226,14 +238,7 @@ final class Conclusion {
                                     + (running.input().length() <= SMALL_INPUT_CHARACTERS
                                             ? "; the input is small, so the code either never ends or tries far too many options"
                                             : "; Onsite stopped it there"));
-            case WALL ->
-                    Finding.of(
-                            Verdict.TIME_LIMIT_EXCEEDED,
-                            "it did not finish within "
-                                    + seconds(log.elapsed().toNanos() / 1_000)
-                                    + " and used "
-                                    + seconds(log.cpuMicrosOfUnanswered())
-                                    + " of CPU time: it sleeps, or waits for something that never comes");
+            case WALL -> Finding.of(Verdict.TIME_LIMIT_EXCEEDED, unfinished(log));
             case OUTPUT ->
                     Finding.of(
                             Verdict.OUTPUT_LIMIT_EXCEEDED,
@@ -275,6 +280,12 @@ final class Conclusion {
                 Optional.empty(),
                 message,
                 go ? GoCrash.line(printed) : Optional.empty());
+    }
+
+    /// Adds the tests of another run, which all passed.
+    void add(Conclusion other) {
+        results.addAll(other.results);
+        passed += other.passed;
     }
 
     /// Rejects a submission although it passed every test.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Judgement.MeasuredComplexity.Point;
@@ -71,6 +72,20 @@ final class Explanations {
             Repetition repetition) {
         Judged with(Program other) {
             return new Judged(problem, submission, other, cases, log, conclusion, repetition);
+        }
+
+        /// Both runs as one. Both were accepted.
+        Judged followedBy(Judged next) {
+            conclusion.add(next.conclusion);
+            List<TestCase> all = Stream.concat(cases.stream(), next.cases.stream()).toList();
+            return new Judged(
+                    problem,
+                    submission,
+                    program,
+                    all,
+                    log.followedBy(next.log),
+                    conclusion,
+                    repetition);
         }
     }
 

@@ -242,6 +242,14 @@ public final class Judge implements AutoCloseable {
         return authors.ask(problem, author -> author.valid(input));
     }
 
+    /// The follow-up question that a valid input raises; empty if it's part of the known task.
+    public Optional<String> followUp(Problem problem, String input)
+            throws IOException, InterruptedException, PackageFault {
+        return authors.ask(problem, author -> author.followUps(List.of(input))).stream()
+                .filter(question -> !question.isEmpty())
+                .findFirst();
+    }
+
     /// Checks a package from its tests to every one of its submissions.
     ///
     /// @param mutants whether the tests have to kill mutants of the reference, too

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;
 import onsite.exercise.Judgement.MeasuredComplexity;
@@ -31,6 +33,9 @@ import onsite.workshop.run.Runner;
 
 /// One submission's way: compile, run, check, conclude.
 final class Judging {
+    /// One in so many small shapes remains for a program that is too slow for all of them.
+    private static final int FEWER_SHAPES = 8;
+
     private final Map<Language, LanguageSupport> languages;
     private final Runner runner;
     private final AnswerChecker checker;
@@ -41,6 +46,7 @@ final class Judging {
     private final SecondLook secondLook;
     private final QuadraticTime quadraticTime;
     private final Bans bans;
+    private final FollowUps followUps;
     private final QuickRuns quickRuns;
     private final Compilations compilations;
     private final String sandbox;
@@ -66,6 +72,7 @@ final class Judging {
         this.secondLook = new SecondLook(cpuLimits, explanations);
         this.quadraticTime = new QuadraticTime(explanations);
         this.bans = new Bans(reference, new ExtraMemory(runner));
+        this.followUps = new FollowUps(runner, checker, cpuLimits, explanations, bans);
         this.quickRuns = quickRuns;
         this.compilations = compilations;
         this.sandbox = sandbox;
@@ -143,7 +150,7 @@ final class Judging {
             var compiled = Duration.ofNanos(System.nanoTime() - compileBegan);
             return switch (compilation) {
                 case Compilation.Rejected(List<CompilerMessage> messages) ->
-                        rejected(submission, messages, cases.size(), compiled, began);
+                        rejected(submission, messages, known(cases).size(), compiled, began);
                 case Compilation.Done(Program program) ->
                         run(task, program, cases, compiled, began);
             };
@@ -175,6 +182,10 @@ final class Judging {
         };
     }
 
+    private static List<TestCase> known(List<TestCase> tests) {
+        return tests.stream().filter(TestCase::isKnown).toList();
+    }
+
     private Judgement rejected(
             Submission submission,
             List<CompilerMessage> messages,
@@ -200,11 +211,11 @@ final class Judging {
     }
 
     private Judgement run(
-            Task task, Program program, List<TestCase> cases, Duration compiled, long began)
+            Task task, Program program, List<TestCase> given, Duration compiled, long began)
             throws IOException, InterruptedException, PackageFault {
         Submission submission = task.submission();
-        task.progress().running(cases.size());
-        Explanations.Judged judged = judged(task, program, cases);
+        Explanations.Judged judged = firstRun(task, program, known(given));
+        List<TestCase> cases = judged.cases();
         if (!task.limitIsGiven() && isTooSlow(judged)) {
             task.progress().remeasuring();
             Duration measured = cpuLimits.of(task.problem(), submission.language());
@@ -218,26 +229,95 @@ final class Judging {
             SecondLook.Seen seen =
                     secondLook.at(judged, limit -> judged(task.again(limit), program, cases));
             judged = seen.judged();
-            complexity = seen.growth().isPresent() ? seen.growth() : quadraticTime.reject(judged);
+            Growth allowed = task.problem().complexity().acceptedTime();
+            complexity =
+                    seen.growth().isPresent()
+                            ? seen.growth()
+                            : quadraticTime.reject(judged, allowed);
         }
         bans.enforce(judged);
         Conclusion conclusion = judged.conclusion();
-        RunLog log = judged.log();
+        FollowUps.Asked asked = FollowUps.Asked.nothing(judged);
+        if (all && conclusion.verdict() == Verdict.ACCEPTED) {
+            List<TestCase> beyond = given.stream().filter(test -> !test.isKnown()).toList();
+            asked = followUps.ask(judged, beyond, task.cpuLimit());
+        }
+        RunLog log = asked.passed().log();
         var timings =
                 new Judgement.Timings(
                         compiled, log.elapsed(), Duration.ofNanos(System.nanoTime() - began));
         if (all) {
-            complexity = complexity.isPresent() ? complexity : explanations.glance(judged);
-            if (!task.verdictOnly() && explanations.hasMoreToSay(conclusion, complexity)) {
-                task.place().explain(judgement(judged, complexity, timings));
-                complexity = explanations.explain(judged, complexity, task.progress());
-            }
-        } else if (conclusion.verdict() == Verdict.WRONG_ANSWER
+            return explained(task, asked, complexity, timings);
+        }
+        if (conclusion.verdict() == Verdict.WRONG_ANSWER
                 && !conclusion.failed().isEmpty()
                 && cases.size() > 1) {
             aloneToo(task.problem(), cases, conclusion, judged.repetition());
         }
-        return judgement(judged, complexity, timings);
+        return judgement(judged, complexity, Optional.empty(), timings);
+    }
+
+    /// Some right solutions do the same large amount of work in every call, such as scanning a
+    /// table of all possible values. If hundreds of small tests take them too long, they get fewer.
+    private Explanations.Judged firstRun(Task task, Program program, List<TestCase> cases)
+            throws IOException, InterruptedException, PackageFault {
+        task.progress().running(cases.size());
+        Explanations.Judged judged = judged(task, program, cases);
+        if (!judged.log().wasBusyTooLong()
+                || judged.conclusion().verdict() != Verdict.TIME_LIMIT_EXCEEDED) {
+            return judged;
+        }
+        List<TestCase> fewer =
+                IntStream.range(0, cases.size())
+                        .filter(i ->
+                                cases.get(i).kind() != TestCase.Kind.SHAPE
+                                        || cases.get(i).isSized()
+                                        || i % FEWER_SHAPES == 0)
+                        .mapToObj(cases::get)
+                        .toList();
+        if (fewer.size() == cases.size()) {
+            return judged;
+        }
+        task.progress().running(fewer.size());
+        return judged(task, program, fewer);
+    }
+
+    /// Announces the verdict, then explains it and its follow-up.
+    ///
+    /// @param measured for the verdict, if it needed that
+    private Judgement explained(
+            Task task,
+            FollowUps.Asked asked,
+            Optional<MeasuredComplexity> measured,
+            Judgement.Timings timings)
+            throws InterruptedException {
+        Explanations.Judged judged = asked.passed();
+        // If larger inputs time out, the sizes of the known task say little about the growth.
+        Explanations.Judged timed = asked.slow().orElse(judged);
+        Optional<MeasuredComplexity> complexity =
+                asked.growth().or(() -> measured).or(() -> explanations.glance(timed));
+        boolean measures = explanations.hasMoreToSay(timed.conclusion(), complexity);
+        Optional<Explanations.Judged> wrong =
+                asked.broken()
+                        .filter(_ -> asked.slow().isEmpty())
+                        .filter(run ->
+                                explanations.hasMoreToSay(run.conclusion(), Optional.empty()));
+        if (!task.verdictOnly() && (measures || wrong.isPresent())) {
+            task.place()
+                    .explain(
+                            judgement(
+                                    judged,
+                                    complexity,
+                                    followUps.first(asked, complexity),
+                                    timings));
+            if (wrong.isPresent()) {
+                var _ = explanations.explain(wrong.get(), Optional.empty(), task.progress());
+            }
+            if (measures) {
+                complexity = explanations.explain(timed, complexity, task.progress());
+            }
+        }
+        return judgement(judged, complexity, followUps.first(asked, complexity), timings);
     }
 
     private static boolean isTooSlow(Explanations.Judged judged) {
@@ -320,8 +400,11 @@ final class Judging {
     private Judgement judgement(
             Explanations.Judged judged,
             Optional<MeasuredComplexity> complexity,
+            Optional<Judgement.FollowUp> followUp,
             Judgement.Timings timings) {
         Conclusion conclusion = judged.conclusion();
+        Growth ours =
+                judged.problem().complexity().time(); // the usual one only decides the verdict
         return new Judgement(
                 conclusion.verdict(),
                 judged.submission().exercise(),
@@ -331,10 +414,11 @@ final class Judging {
                 conclusion.failure(),
                 conclusion.results(),
                 conclusion.diagnostics(),
-                complexity.map(found -> explanations.settled(judged, found)),
+                complexity.map(found -> explanations.settled(judged, found.withExpected(ours))),
                 timings,
                 judged.log().memoryBytesMax(),
-                sandbox);
+                sandbox,
+                followUp);
     }
 
     /// A run may last as long as all that its tests may use.

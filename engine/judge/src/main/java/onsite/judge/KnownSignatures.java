@@ -3,8 +3,10 @@ package onsite.judge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
@@ -23,8 +25,9 @@ import onsite.judge.source.SourceText.Function;
 /// problem asks for, and calls the solution. `MyQueue.empty.py` does that for a class `MyQueue`
 /// with a method `empty`. Nothing is appended to code that has the problem's own signature.
 ///
-/// Java finds what is appended by the name of its class, [onsite.harness.EntrySearch#ADAPTER].
-final class KnownSignatures {
+/// Java finds what is appended by the name of its class, [Names#ADAPTER]. Go needs that type only
+/// if both functions have the same name.
+public final class KnownSignatures {
     private static final String FOLDER = "known";
 
     private KnownSignatures() {}
@@ -57,6 +60,32 @@ final class KnownSignatures {
             }
         }
         return submission;
+    }
+
+    /// A sentence for each adapter that a language lacks and another one has.
+    public static List<String> missing(Path problemFolder) throws IOException {
+        Path folder = problemFolder.resolve(FOLDER);
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        var adapters = new TreeSet<String>();
+        try (Stream<Path> files = Files.list(folder)) {
+            files.map(file -> file.getFileName().toString())
+                    .filter(name -> !name.startsWith("."))
+                    .forEach(name -> adapters.add(name.replaceFirst("\\.\\w+$", "")));
+        }
+        var faults = new ArrayList<String>();
+        for (String adapter : adapters) {
+            for (Language language : Language.values()) {
+                String name = adapter + "." + language.extension();
+                if (!Files.exists(folder.resolve(name))) {
+                    faults.add(
+                            "%s/%s is missing: write the adapter in every language, or in none"
+                                    .formatted(FOLDER, name));
+                }
+            }
+        }
+        return faults;
     }
 
     /// Whether the code has every function that the problem asks for.

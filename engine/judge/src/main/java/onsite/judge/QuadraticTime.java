@@ -45,11 +45,13 @@ final class QuadraticTime {
         this.explanations = explanations;
     }
 
+    /// @param allowed growth on these tests
     /// @return the growth, if the submission was rejected for it
-    Optional<MeasuredComplexity> reject(Explanations.Judged judged) throws InterruptedException {
+    Optional<MeasuredComplexity> reject(Explanations.Judged judged, Growth allowed)
+            throws InterruptedException {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED
                 || judged.submission().language() == Language.PYTHON
-                || judged.problem().complexity().time().compareTo(Growth.QUADRATIC) >= 0) {
+                || allowed.compareTo(Growth.QUADRATIC) >= 0) {
             return Optional.empty();
         }
         List<TestCase> cases = judged.cases();
@@ -82,6 +84,9 @@ final class QuadraticTime {
     /// Whether a measurement is worth its time: not if the size before was about as slow per
     /// element.
     private static boolean outgrows(Explanations.Judged judged, int index) {
+        if (index == 0) {
+            return true;
+        }
         TestCase test = judged.cases().get(index);
         TestCase before = judged.cases().get(index - 1);
         List<RunLog.Outcome> outcomes = judged.log().outcomes();

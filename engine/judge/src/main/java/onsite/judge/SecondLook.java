@@ -20,7 +20,9 @@ import onsite.workshop.run.RunLog;
 /// Takes a second look at a submission that exceeded the CPU limit of a test.
 ///
 /// The limit exists to reject the wrong complexity, so a submission whose time grows as expected
-/// may take longer. If the growth can't be measured or isn't clear, the usual limit decides.
+/// may take longer. If the growth can't be measured or isn't clear, the usual limit decides. A
+/// large edge case has no growth to measure, so it may take a fixed multiple of the reference's
+/// time.
 final class SecondLook {
     /// Memoized recursion in Python takes ten times as long as filling a table in a loop, and twice
     /// that on a busy machine.
@@ -63,13 +65,19 @@ final class SecondLook {
         Problem problem = judged.problem();
         Duration usual = limits.of(problem, judged.submission().language());
         TestCase slow = judged.conclusion().failed().getFirst();
-        Optional<MeasuredComplexity> growth = explanations.growthOfSlow(judged, slow);
-        if (growth.filter(MeasuredComplexity::isAsExpected).isEmpty()) {
-            return new Seen(judged, growth);
-        }
         long referenceMicros =
                 limits.referenceMicros(problem, judged.submission().language()).orElse(0);
-        Explanations.Judged patient = again.under(most(problem.limits(), referenceMicros));
+        long usualMicros = usual.toNanos() / 1_000;
+        long extremeMicros = Math.max(usualMicros, TIMES_REFERENCE * referenceMicros);
+        Optional<MeasuredComplexity> growth =
+                slow.isSized() ? explanations.growthOfSlow(judged, slow) : Optional.empty();
+        if (slow.isSized()
+                ? growth.filter(MeasuredComplexity::isAsExpected).isEmpty()
+                : extremeMicros == usualMicros) {
+            return new Seen(judged, growth);
+        }
+        Duration most = most(problem.limits(), referenceMicros);
+        Explanations.Judged patient = again.under(slow.isSized() ? most : min(most, extremeMicros));
         if (patient.conclusion().verdict() != Verdict.ACCEPTED) {
             return patient.conclusion().verdict() == Verdict.TIME_LIMIT_EXCEEDED
                     ? new Seen(judged, growth)
@@ -81,7 +89,11 @@ final class SecondLook {
             TestCase test = patient.cases().get(i);
             long micros = patient.log().outcomes().get(i).cpuMicros();
             slowestMicros = Math.max(slowestMicros, micros);
-            if (micros > usual.toNanos() / 1_000 && measured.add(test.family())) {
+            if (test.kind() == TestCase.Kind.EXTREME) {
+                if (micros > extremeMicros) {
+                    return new Seen(judged, Optional.empty());
+                }
+            } else if (micros > usualMicros && measured.add(test.family())) {
                 Optional<MeasuredComplexity> upToHere =
                         (test.family().equals(slow.family())
                                         ? growth
@@ -96,6 +108,10 @@ final class SecondLook {
         return new Seen(patient, growth.map(each -> each.withTimesReference(times)));
     }
 
+    private static Duration min(Duration duration, long micros) {
+        return Duration.ofNanos(Math.min(duration.toNanos(), 1_000 * micros));
+    }
+
     static Duration most(Limits limits, long referenceMicros) {
         var wanted = Duration.ofNanos(TIMES_REFERENCE * 1_000 * referenceMicros);
         Duration least = limits.cpuMin().multipliedBy(TIMES_LEAST);
@@ -108,7 +124,9 @@ final class SecondLook {
     private static boolean jumps(Explanations.Judged judged) {
         int slow = judged.cases().indexOf(judged.conclusion().failed().getFirst());
         TestCase test = judged.cases().get(slow);
-        if (slow == 0 || !judged.cases().get(slow - 1).family().equals(test.family())) {
+        if (slow == 0
+                || !test.isSized()
+                || !judged.cases().get(slow - 1).family().equals(test.family())) {
             return false;
         }
         List<RunLog.Outcome> outcomes = judged.log().outcomes();
@@ -117,7 +135,7 @@ final class SecondLook {
                         ? outcomes.get(slow).cpuMicros()
                         : judged.log().cpuMicrosOfUnanswered();
         long before = Math.max(MICROS_MIN, outcomes.get(slow - 1).cpuMicros());
-        Growth asked = judged.problem().complexity().time();
+        Growth asked = judged.problem().complexity().acceptedTime();
         double growth =
                 Math.exp(
                         asked.logOfSteps(test.size())
@@ -125,11 +143,12 @@ final class SecondLook {
         return micros > GROWTH_TOLERATED * growth * before;
     }
 
-    /// Whether the only problem was speed, and only in tests that scale. If a small input takes
-    /// long, a constant factor is not the reason.
+    /// Whether the only problem was speed, and only in scale tests and extreme cases. If an
+    /// ordinary small test takes long, a constant factor is not the reason.
     private static boolean isSlowAtScale(Explanations.Judged judged) {
         return judged.conclusion().verdict() == Verdict.TIME_LIMIT_EXCEEDED
                 && judged.log().ending() != RunLog.Ending.WALL
-                && judged.conclusion().failed().stream().allMatch(TestCase::isSized);
+                && judged.conclusion().failed().stream()
+                        .allMatch(test -> test.isSized() || test.kind() == TestCase.Kind.EXTREME);
     }
 }

@@ -5,7 +5,8 @@
 /// tests in a sandbox, and compares the answers outside. Expected answers never enter the sandbox.
 /// [Conclusion] decides the verdict and writes the sentence below it, which says what failed.
 /// [SecondLook] decides whether slow code with the right complexity passes, [QuadraticTime] rejects
-/// fast code with the wrong one, and [Bans] rejects what the statement forbids. Only then does
+/// fast code with the wrong one, and [Bans] rejects what the statement forbids. All of that covers
+/// the known task; [FollowUps] tries accepted code on what goes beyond it. Only then does
 /// `onsite.judge.explain` look for an explanation, which never changes the verdict: the smallest
 /// failing input, and how time and memory grow. `ComplexityWords` in `app` says that in a sentence.
 ///

@@ -74,4 +74,38 @@ class ConstantFactorTest {
         assertThat(SecondLook.most(Limits.DEFAULT, referenceMicros))
                 .isEqualTo(Duration.ofMillis(mostMillis));
     }
+
+    @Test
+    void aLargeEdgeCaseMayTakeSixTimesAsLongAsTheReference() {
+        String slug = "koko-eating-bananas";
+        String source =
+                """
+                import time
+                class Solution:
+                    def minimum_rate(self, backlogs, hours):
+                        if len(backlogs) == 20_000 and min(backlogs) == 1_000_000_000:
+                            end = time.process_time() + %d / 1e6
+                            while time.process_time() < end:
+                                pass
+                        low, high = 1, max(backlogs)
+                        while low < high:
+                            rate = (low + high) // 2
+                            if sum([-(-backlog // rate) for backlog in backlogs]) <= hours:
+                                high = rate
+                            else:
+                                low = rate + 1
+                        return low
+                """;
+        long slowest =
+                Fixture.judged(slug, Language.PYTHON, source.formatted(0)).cases().stream()
+                        .mapToLong(Judgement.CaseResult::cpuMicros)
+                        .max()
+                        .orElseThrow();
+
+        long overTheUsualLimit = Math.max(6 * slowest, 1_200_000);
+        Judgement judgement =
+                Fixture.judged(slug, Language.PYTHON, source.formatted(overTheUsualLimit));
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
+    }
 }

@@ -94,7 +94,7 @@ class ExplanationsTest {
                                     last = ways;
                                     ways = next;
                                 }
-                                return (int) ways;
+                                return (int) (ways % 1_000_000_000);
                             }
                         }
                         """);

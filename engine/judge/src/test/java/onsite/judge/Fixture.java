@@ -115,6 +115,8 @@ final class Fixture {
                 problem.slug(),
                 problem.name(),
                 problem.aliases(),
+                problem.similarTo(),
+                problem.followUpTo(),
                 problem.difficulty(),
                 problem.category(),
                 problem.topics(),

@@ -2,6 +2,9 @@ package onsite.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement;
@@ -13,6 +16,8 @@ import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Memory of real submissions in the sandbox. Bytes are counted, so they are the same on a machine
 /// of any speed; only looks at what is live may come too late, which makes nothing but "not clear".
@@ -32,6 +37,61 @@ class MeasuredMemoryTest {
         assertThat(memory.measured()).contains(Growth.LINEAR);
         assertThat(memory.amounts().getLast().bytes())
                 .isGreaterThan(8 * memory.amounts().getLast().size());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reversingInPlaceNeedsNoExtraMemory(Language language) throws IOException {
+        String file = language == Language.JAVA ? "Solution." : "solution.";
+        Path accepted = Fixture.problem("reverse-list").directory().resolve("submissions/accepted");
+        String source = Files.readString(accepted.resolve(file + language.extension()));
+
+        MeasuredMemory total = memory("reverse-list", language, source);
+
+        assertThat(total.measured()).contains(Growth.LINEAR);
+        assertThat(total.extra().orElseThrow().measured()).contains(Growth.CONSTANT);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCopyOfTheListIsExtraMemory(Language language) {
+        String source =
+                switch (language) {
+                    case JAVA ->
+                            """
+                            class Solution {
+                                ListNode reverseList(ListNode head) {
+                                    ListNode copy = null;
+                                    for (; head != null; head = head.next) {
+                                        copy = new ListNode(head.val, copy);
+                                    }
+                                    return copy;
+                                }
+                            }
+                            """;
+                    case PYTHON ->
+                            """
+                            def reverse_list(head):
+                                copy = None
+                                while head:
+                                    copy, head = ListNode(head.val, copy), head.next
+                                return copy
+                            """;
+                    case GO ->
+                            """
+                            func reverseList(head *ListNode) (copied *ListNode) {
+                            	for ; head != nil; head = head.Next {
+                            		copied = &ListNode{head.Val, copied}
+                            	}
+                            	return
+                            }
+                            """;
+                };
+
+        MeasuredMemory extra = memory("reverse-list", language, source).extra().orElseThrow();
+
+        assertThat(extra.expected()).isEqualTo(Growth.CONSTANT);
+        assertThat(extra.measured()).contains(Growth.LINEAR);
     }
 
     @Test

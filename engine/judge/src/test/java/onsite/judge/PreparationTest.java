@@ -72,7 +72,8 @@ class PreparationTest {
                                         limits.outputBytes(),
                                         limits.processes(),
                                         limits.sizesPythonSkips(),
-                                        limits.bans())));
+                                        limits.bans(),
+                                        limits.followUpBans())));
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
         assertThat(cached())
@@ -95,6 +96,8 @@ class PreparationTest {
                 known.slug(),
                 known.name(),
                 known.aliases(),
+                known.similarTo(),
+                known.followUpTo(),
                 known.difficulty(),
                 known.category(),
                 known.topics(),

@@ -78,6 +78,68 @@ class UsualImportsTest {
                 .isEqualTo(Verdict.ACCEPTED);
     }
 
+    /// Each leaves 1 in `one`.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    '' | m := treemap.NewWithIntComparator(); m.Put(2, 0); m.Put(1, 0); k, _ := m.Min(); one := k.(int)
+                    '' | t := redblacktree.New[int, bool](); t.Put(1, true); one := t.Left().Key
+                    '' | q := priorityqueue.NewWith(func(a, b int) int { return a - b }); q.Enqueue(1); one, _ := q.Peek()
+                    '' | q := binaryheap.NewWith(utils.IntComparator); q.Push(3); one := q.Size()
+                    '' | hashset := struct{ New int }{1}; one := hashset.New
+                    import "github.com/emirpasic/gods/v2/sets/hashset" | one := hashset.New(4, 4).Size()
+                    import "github.com/emirpasic/gods/maps/treemap" | one := 1
+                    """)
+    void goHasGodsWithOrWithoutAnImport(String imports, String statements) {
+        String source =
+                "%s\nfunc twoSum(nums []int, target int) []int { %s; return []int{0, one} }"
+                        .formatted(imports, statements);
+
+        Judgement judgement = judged(Language.GO, source);
+
+        assertThat(judgement.verdict())
+                .as(() -> judgement.diagnostics().toString())
+                .isEqualTo(Verdict.ACCEPTED);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    JAVA | class Solution { int[] twoSum(int[] a, int b) { return new int[] {new AtomicInteger().get(), Pattern.compile("a").flags() + 1}; } }
+                    PYTHON | def two_sum(nums, target): return json.loads(f"[{digits[0]}, {min(1, maxsize)}]")
+                    """)
+    void whatOtherSitesImportNeedsNoImport(Language language, String source) {
+        assertThat(judged(language, source).verdict()).isEqualTo(Verdict.ACCEPTED);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    JAVA | import com.google.common.collect.Lists; class Solution { Lists a; } | com.google.common.collect
+                    PYTHON | import numpy as np | numpy
+                    PYTHON | from scipy.special import comb | scipy
+                    GO | import "github.com/samber/lo"; var a = lo.Max(nil) | github.com/samber/lo
+                    GO | import "github.com/emirpasic/gods/trees/trie" | github.com/emirpasic/gods/trees/trie
+                    """)
+    void aMissingLibraryIsNamed(Language language, String source, String library) {
+        Judgement judgement = judged(language, source);
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.COMPILE_ERROR);
+        assertThat(judgement.diagnostics())
+                .singleElement()
+                .satisfies(message -> {
+                    assertThat(message.message())
+                            .startsWith("the library " + library + " is missing: Onsite has ");
+                    assertThat(message.line()).isEqualTo(1);
+                });
+    }
+
     @ParameterizedTest
     @CsvSource({
         "JAVA, 'class Solution { int[] twoSum(int[] a, int b) { return nix; } }', 56",

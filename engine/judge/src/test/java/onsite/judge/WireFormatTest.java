@@ -152,6 +152,24 @@ class WireFormatTest {
 
     @ParameterizedTest
     @EnumSource
+    void aNodeIsTheTreesOwnIfTheTreeHasItsValue(Language language) throws Exception {
+        String source =
+                switch (language) {
+                    case JAVA ->
+                            "class Solution { TreeNode f(TreeNode t, TreeNode p) { return p == t.left ? t : p; } }";
+                    case PYTHON -> "def f(t, p): return t if p is t.left else p";
+                    case GO ->
+                            "func f(t, p *TreeNode) *TreeNode { if p == t.Left { return t }; return p }";
+                };
+        var signature = function("f(t: TreeNode, p: TreeNode) -> TreeNode", "node of t");
+        var inputs = Stream.of(2, 3, 4, 9).map("[[1,2,3,null,null,4],[%d]]"::formatted).toList();
+
+        assertThat(answers(language, signature, source, inputs))
+                .containsExactly("[1,2,3,null,null,4]", "[3,4]", "[4]", "[9]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aPrefixFitsIntoItsArray(Language language) throws Exception {
         String source =
                 switch (language) {

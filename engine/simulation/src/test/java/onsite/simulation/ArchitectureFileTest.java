@@ -93,7 +93,7 @@ class ArchitectureFileTest {
                 "load: {rate: 900/s} | | load is missing",
                 "service: exponential 2ms | | db has no service time",
                 "exponential 2ms | lognormal 2ms | write, for example, lognormal 10ms 1.0",
-                "exponential 2ms | exponential 2sec | isn't a unit of time",
+                "exponential 2ms | exponential 2ticks | isn't a unit of time",
             })
     void mistakesSayWhatToWriteInstead(String good, String bad, String sentence) {
         String text = GOOD.replace(good, bad == null ? "" : bad);

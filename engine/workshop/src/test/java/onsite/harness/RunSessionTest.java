@@ -79,13 +79,15 @@ class RunSessionTest {
     /// Tests that are weighed and not answered.
     @Nested
     class Weights {
-        private static final Pattern WEIGHT = Pattern.compile("ok \\[(\\d+),(\\d+)]");
+        private static final Pattern WEIGHT = Pattern.compile("ok \\[(\\d+),(\\d+),(\\d+)]");
 
         private static HeapScale.Weight weight(String answer) {
             Matcher matcher = WEIGHT.matcher(answer);
             assertThat(matcher.matches()).as(answer).isTrue();
             return new HeapScale.Weight(
-                    Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
+                    Long.parseLong(matcher.group(1)),
+                    Long.parseLong(matcher.group(2)),
+                    Long.parseLong(matcher.group(3)));
         }
 
         @Test

@@ -77,7 +77,7 @@ public record Application(
     /// Keeps the dates ahead that fit the new stage: people enter an onsite first, and move the
     /// application afterward.
     public Application movedTo(Stage to, LocalDate today) {
-        LocalDate first = stage == Stage.APPLIED ? today : today.plusDays(1);
+        LocalDate first = stage.isAnswered() ? today.plusDays(1) : today;
         return at(to).with(
                         dates().stream()
                                 .filter(each -> !each.date().isBefore(first))

@@ -170,7 +170,7 @@ final class FollowUpRules {
 
     private Optional<FollowUp> withoutDate(Tracked each) {
         return switch (each.now().stage()) {
-            case SIGNED -> Optional.empty();
+            case SAVED, SIGNED -> Optional.empty();
             case OFFER -> Optional.of(offerWithoutDeadline(each));
             case APPLIED, SCREEN, ONSITE -> usualCheckIn(each);
         };
@@ -249,7 +249,7 @@ final class FollowUpRules {
     /// After signing, the candidate tells everyone else that they can stop.
     private Optional<FollowUp> goodbye(Tracked each, Tracked signed) {
         boolean offer = each.now().stage() == Stage.OFFER;
-        return each.now().stage() == Stage.APPLIED
+        return !each.now().stage().isAnswered()
                 ? Optional.empty()
                 : Optional.of(
                         todo(

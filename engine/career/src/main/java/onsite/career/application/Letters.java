@@ -14,6 +14,9 @@ public record Letters(Board board, String sender) {
 
     /// The emails that make sense now, the most likely one first.
     public static List<Letter> fitting(Application now) {
+        if (now.stage() == Stage.SAVED) {
+            return List.of();
+        }
         return switch (now.outcome()) {
             case REJECTED -> List.of(Letter.FEEDBACK, Letter.REAPPLY);
             case DECLINED, WITHDRAWN -> List.of(Letter.REAPPLY);
@@ -27,7 +30,7 @@ public record Letters(Board board, String sender) {
                                         Letter.DEADLINE,
                                         Letter.DECLINE);
                         case OFFER -> List.of(Letter.MORE_TIME, Letter.ACCEPT, Letter.DECLINE);
-                        case SIGNED -> List.of();
+                        case SAVED, SIGNED -> List.of();
                     };
         };
     }
@@ -194,8 +197,8 @@ public record Letters(Board board, String sender) {
 
     private String reapply(Tracked about) {
         Application now = about.now();
-        boolean talked = now.stage() != Stage.APPLIED;
-        LocalDate when = talked ? about.since() : about.changes().getFirst().on();
+        boolean talked = now.stage().isAnswered();
+        LocalDate when = talked ? about.since() : about.appliedOn();
         return (talked ? "We talked about " : "I applied for ")
                 + (now.role().isEmpty() ? "a role at " + now.company() : theRole(now))
                 + " in "

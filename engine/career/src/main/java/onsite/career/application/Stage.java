@@ -6,6 +6,8 @@ import onsite.exercise.Identified;
 
 /// How far an application has come.
 public enum Stage implements Identified {
+    /// The candidate hasn't applied yet. Nobody owes them an answer, and no odds count it.
+    SAVED("Saved"),
     APPLIED("Applied"),
     SCREEN("Phone screen"),
     ONSITE("Onsite"),
@@ -24,12 +26,18 @@ public enum Stage implements Identified {
 
     public Optional<Stage> next() {
         return switch (this) {
+            case SAVED -> Optional.of(APPLIED);
             case APPLIED -> Optional.of(SCREEN);
             case SCREEN -> Optional.of(ONSITE);
             case ONSITE -> Optional.of(OFFER);
             case OFFER -> Optional.of(SIGNED);
             case SIGNED -> Optional.empty();
         };
+    }
+
+    /// Whether the company has answered.
+    boolean isAnswered() {
+        return compareTo(APPLIED) > 0;
     }
 
     /// A stage with interviews.

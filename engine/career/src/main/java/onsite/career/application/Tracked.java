@@ -39,6 +39,15 @@ public record Tracked(String id, List<Change> changes) {
         return reached().on();
     }
 
+    /// The day on which the candidate applied, or else saved it.
+    LocalDate appliedOn() {
+        return changes.stream()
+                .filter(change -> change.after().stage() != Stage.SAVED)
+                .findFirst()
+                .orElse(changes.getFirst())
+                .on();
+    }
+
     /// The change that brought it to its stage, or ended it.
     public Change reached() {
         return sinceThen().getFirst();
@@ -101,6 +110,7 @@ public record Tracked(String id, List<Change> changes) {
     /// Whether the company seems to have forgotten the application.
     public boolean isSilent(LocalDate today) {
         return now().isOpen()
+                && now().stage() != Stage.SAVED
                 && now().stage().compareTo(Stage.OFFER) < 0
                 && now().dates().stream().allMatch(next -> next.date().isBefore(today))
                 && lastNews(today).plusDays(SILENT_DAYS).isBefore(today);

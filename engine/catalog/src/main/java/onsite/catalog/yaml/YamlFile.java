@@ -4,11 +4,11 @@ import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import onsite.catalog.text.Wording;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
@@ -19,7 +19,18 @@ public final class YamlFile {
     // The parser takes quadratic time for a single long word, so this also bounds the time.
     private static final int CHARACTERS_MAX = 1 << 17;
 
+    private static final Pattern SYNTAX_SPACES = Pattern.compile("(?m)(?:^|(?<=[:,-]))\\p{Zs}+");
+    private static final Pattern LAST_SEPARATOR = Pattern.compile("\\n---\\s*+\\z");
+
     private YamlFile() {}
+
+    /// Repairs what text gets when it's copied from a web page or a document: no-break spaces where
+    /// YAML needs plain ones, and a last line of `---`. Line numbers stay the same.
+    public static String tidied(String text) {
+        String spaced =
+                SYNTAX_SPACES.matcher(text).replaceAll(it -> " ".repeat(it.group().length()));
+        return LAST_SEPARATOR.matcher(spaced).replaceFirst("\n");
+    }
 
     /// The keys of a file, which may be empty.
     ///
@@ -48,10 +59,12 @@ public final class YamlFile {
             return Optional.empty();
         }
         try {
-            Node root = new Yaml(new SafeConstructor(options())).compose(new StringReader(text));
+            Node root =
+                    new Yaml(new SafeConstructor(options()))
+                            .compose(new StringReader(tidied(text)));
             return Optional.of(new YamlValue(root, name, mistakes));
         } catch (MarkedYAMLException e) {
-            mistakes.at(lineOf(e), "this is not YAML: " + problemOf(e));
+            SyntaxMistake.report(e, tidied(text), mistakes);
         } catch (YAMLException e) {
             mistakes.at(0, refusal(String.valueOf(e.getMessage())));
         }
@@ -66,23 +79,6 @@ public final class YamlFile {
         options.setNestingDepthLimit(NESTING_MAX);
         options.setCodePointLimit(CHARACTERS_MAX);
         return options;
-    }
-
-    private static int lineOf(MarkedYAMLException e) {
-        Mark mark = e.getProblemMark() != null ? e.getProblemMark() : e.getContextMark();
-        return mark == null ? 0 : mark.getLine() + 1;
-    }
-
-    private static String problemOf(MarkedYAMLException e) {
-        String problem = e.getProblem() == null ? e.getContext() : e.getProblem();
-        if (problem == null) {
-            return "it can't be parsed";
-        }
-        return problem.startsWith("Global tag")
-                ? "tags are not allowed: remove !!"
-                        + Wording.shortened(problem.substring(problem.lastIndexOf(':') + 1))
-                : Wording.shortened(problem)
-                        + "; put text that contains : # ' \" or brackets in quotes";
     }
 
     private static String refusal(String message) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -140,6 +141,15 @@ public final class YamlValue {
         }
         mustBe("text", isMapping() ? "; put text that contains a colon in quotes" : "");
         return Optional.empty();
+    }
+
+    /// Reads any of YAML's words for true and false, with or without capitals.
+    public static Optional<Boolean> truthOf(String word) {
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on" -> Optional.of(true);
+            case "false", "no", "off" -> Optional.of(false);
+            default -> Optional.empty();
+        };
     }
 
     /// The elements of a list; an empty list is a mistake.

@@ -16,6 +16,7 @@ signature: "total(nums: int[]) -> long"
 # Only if the answer isn't the returned value:
 #   answer: nums                # an argument that's changed in place; nums[:return] if only its first elements count
 #   answer: copy of head        # the returned nodes must not be those of an argument
+#   answer: node of root        # the other arguments, such as p = [5], become the nodes of that tree with these values
 #   answer: "decode(text: string) -> int[]"   # a second method, which gets the returned value
 
 checker: exact                  # FILL IN: exact, unordered, any-valid or {tolerance: 1e-6}

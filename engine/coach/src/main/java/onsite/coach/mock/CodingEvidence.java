@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Growth;
+import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Verdict;
 
 /// What a candidate did about one coding problem. Times are by the problem's clock.
@@ -55,9 +56,15 @@ public record CodingEvidence(
             int passed,
             int tests,
             Optional<Growth> measured,
-            String reason) {
+            String reason,
+            Optional<FollowUp> followUp) {
         public boolean accepted() {
             return verdict == Verdict.ACCEPTED;
+        }
+
+        /// Whether the follow-up asks for faster code.
+        public boolean isSlow() {
+            return followUp.filter(FollowUp::slow).isPresent();
         }
 
         /// Whether the code compiled, so that the verdict says something about the candidate.
@@ -73,6 +80,9 @@ public record CodingEvidence(
         /// Whether the code has this complexity. Measuring can miss a factor of log n, so code that
         /// looks faster than expected has the expected complexity, too.
         public boolean takes(Growth stated, Growth expected) {
+            if (isSlow() && measured.isEmpty()) {
+                return stated.compareTo(expected) > 0;
+            }
             Growth growth = growth(expected);
             return stated == growth || (stated == expected && growth.compareTo(expected) < 0);
         }
@@ -88,14 +98,17 @@ public record CodingEvidence(
         return goal.total();
     }
 
-    /// The first of the fastest accepted submissions.
+    /// The first of the fastest accepted submissions, without a follow-up if possible.
     public Optional<Attempt> best() {
         return attempts.stream()
                 .filter(Attempt::accepted)
-                .min(Comparator.comparingInt(this::cost).thenComparing(Attempt::at));
+                .min(
+                        Comparator.comparingInt(this::cost)
+                                .thenComparing(each -> each.followUp().isPresent())
+                                .thenComparing(Attempt::at));
     }
 
     private int cost(Attempt attempt) {
-        return Math.max(0, attempt.growth(expected()).compareTo(expected()));
+        return Math.max(attempt.isSlow() ? 1 : 0, attempt.growth(expected()).compareTo(expected()));
     }
 }

@@ -115,7 +115,7 @@ public final class CodingScore {
 
     private Score table() {
         Mark complexity = complexity();
-        Mark solved = solution(4, best.at(), "Accepted. It passed every test.", "", "");
+        Mark solved = solved();
         // Nobody gets hired if they can't explain their code, even after the fact.
         boolean explained = round.plans().stream().anyMatch(Plan::named);
         List<Mark> marks =
@@ -137,7 +137,7 @@ public final class CodingScore {
                         .filter(mark -> mark.lost() > 0)
                         .max(Comparator.comparingInt(Mark::lost));
         String worked =
-                complexity.lost() > 0
+                complexity.lost() > 0 || solved.lost() > 0
                         ? "Your code is right."
                         : wasSlow()
                                 ? "You made slow code fast."
@@ -152,11 +152,25 @@ public final class CodingScore {
                 Score.withheld(points, lacks));
     }
 
+    /// A follow-up about speed costs its points under Complexity.
+    private Mark solved() {
+        return best.followUp()
+                .map(open ->
+                        solution(
+                                open.slow() ? 4 : 3,
+                                best.at(),
+                                "Accepted, with a follow-up left open: " + open.question(),
+                                "You left the follow-up open.",
+                                "Once your code is accepted, use the time left for the follow-up."))
+                .orElseGet(() -> solution(4, best.at(), "Accepted. It passed every test.", "", ""));
+    }
+
     /// What a strong yes would need beyond points.
     private List<String> lacks() {
         return Stream.of(
                         round.difficulty() == Difficulty.EASY ? "a medium or hard problem" : "",
                         complexity().lost() > 0 ? "the best complexity" : "",
+                        solved().lost() > 0 ? "a solution to the follow-up" : "",
                         hints.isEmpty() ? "" : "a solution without hints",
                         approach().points() == 0 ? "an approach before the code" : "")
                 .filter(lack -> !lack.isEmpty())
@@ -165,15 +179,20 @@ public final class CodingScore {
 
     private boolean wasSlow() {
         return before.stream()
+                .filter(each -> each.followUp().isEmpty() || each.isSlow())
                 .anyMatch(each -> each.accepted() || each.verdict() == Verdict.TIME_LIMIT_EXCEEDED);
     }
 
     private Mark complexity() {
         Growth expected = round.expected();
         boolean fast = growth.compareTo(expected) <= 0;
+        if (fast && best.isSlow()) {
+            String said = "It's too slow for larger inputs. Aim for " + cost(expected) + ".";
+            return new Mark("Complexity", 2, 4, best.at(), said, "It could be faster.", REPEATED);
+        }
         return new Mark(
                 "Complexity",
-                fast ? 4 : growth == WITH_LOG.get(expected) ? 2 : 0,
+                fast ? 4 : growth == WITH_LOG.get(expected) || best.isSlow() ? 2 : 0,
                 4,
                 best.at(),
                 !fast
@@ -246,19 +265,22 @@ public final class CodingScore {
                         .findFirst()
                         .orElse(plans.getLast());
         boolean right = last.time().filter(time -> round.goal().isRight(time, best)).isPresent();
-        String actual = best.measured().isPresent() ? "Your code takes " : "We expect ";
+        boolean unmeasured = best.isSlow() && best.measured().isEmpty();
+        String takes = unmeasured ? "more than " + cost(growth) : cost(growth);
+        String actual =
+                unmeasured || best.measured().isPresent() ? "Your code takes " : "We expect ";
         String named = "You named a technique or a step up front, and got the complexity right: ";
         String said =
                 last.time()
                         .map(time ->
                                 right
-                                        ? named + cost(round.goal().perCall() ? growth : time) + "."
-                                        : "You said "
-                                                + BigO.of(time)
-                                                + ". "
-                                                + actual
-                                                + cost(growth)
-                                                + ".")
+                                        ? named
+                                                + cost(
+                                                        round.goal().perCall() && !unmeasured
+                                                                ? growth
+                                                                : time)
+                                                + "."
+                                        : "You said " + BigO.of(time) + ". " + actual + takes + ".")
                         .orElse("You didn't state the complexity.");
         String flaw =
                 last.time().isPresent()

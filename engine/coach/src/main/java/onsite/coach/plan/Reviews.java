@@ -146,7 +146,7 @@ final class Reviews {
         List<Exercise> due = new ArrayList<>();
         List<Exercise> late = new ArrayList<>();
         for (Done each : waiting) {
-            if (each.isRested(day, 10)) {
+            if (each.isRested(day, 10) && !isMissedByPlan(each, day)) {
                 (each.latest() < day ? late : due).add(each.exercise());
             }
         }
@@ -154,10 +154,21 @@ final class Reviews {
         return due;
     }
 
+    /// A candidate who is late still gets a second review, but we never plan to be late for one.
+    private boolean isMissedByPlan(Done each, long day) {
+        return each.getsReview()
+                && !each.isFirst()
+                && each.latest() < day
+                && planned.containsKey(each.exercise().id());
+    }
+
     /// Exercises that are worth repeating, those done least often first.
     List<Exercise> again(LocalDate date) {
         long day = date.toEpochDay();
-        return solved.stream().filter(each -> each.isRested(day, 7)).map(Done::exercise).toList();
+        return solved.stream()
+                .filter(each -> each.isRested(day, 7) && !isMissedByPlan(each, day))
+                .map(Done::exercise)
+                .toList();
     }
 
     boolean isFirst(Exercise problem) {

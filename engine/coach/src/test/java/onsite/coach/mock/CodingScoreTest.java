@@ -17,6 +17,7 @@ import onsite.coach.mock.CodingEvidence.Questioned;
 import onsite.coach.mock.CodingEvidence.Tested;
 import onsite.exercise.Difficulty;
 import onsite.exercise.Growth;
+import onsite.exercise.Judgement.FollowUp;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
 import org.junit.jupiter.api.Test;
@@ -67,13 +68,36 @@ class CodingScoreTest {
 
         Interview fails(int at, Verdict verdict, int passed, int tests, String reason) {
             Duration time = Duration.ofMinutes(at);
-            attempts.add(new Attempt(time, verdict, passed, tests, Optional.empty(), reason));
+            attempts.add(
+                    new Attempt(
+                            time,
+                            verdict,
+                            passed,
+                            tests,
+                            Optional.empty(),
+                            reason,
+                            Optional.empty()));
             return this;
         }
 
         Interview solves(int at, Growth measured) {
             Duration time = Duration.ofMinutes(at);
-            attempts.add(new Attempt(time, Verdict.ACCEPTED, 99, 99, Optional.of(measured), ""));
+            attempts.add(
+                    new Attempt(
+                            time,
+                            Verdict.ACCEPTED,
+                            99,
+                            99,
+                            Optional.of(measured),
+                            "",
+                            Optional.empty()));
+            return this;
+        }
+
+        Interview leavesOpen(int at, String question, boolean slow) {
+            var followUp = Optional.of(new FollowUp(question, slow, Optional.empty()));
+            Duration time = Duration.ofMinutes(at);
+            attempts.add(new Attempt(time, Verdict.ACCEPTED, 9, 9, Optional.empty(), "", followUp));
             return this;
         }
 
@@ -118,6 +142,28 @@ class CodingScoreTest {
                         .ends(36);
 
         is(score, 19, Grade.STRONG_YES, "You didn't ask any clarifying questions.");
+    }
+
+    @Test
+    void anOpenFollowUpIsNoStrongYes() {
+        Score score = planned().leavesOpen(15, "What if it's empty?", false).ends(20);
+
+        is(score, 19, Grade.YES, "Accepted, with a follow-up left open: What if it's empty?");
+    }
+
+    @Test
+    void aFollowUpThatWasSolvedCostsNothing() {
+        Score score =
+                planned().leavesOpen(15, "What if it's empty?", false).solves(18, LINEAR).ends(20);
+
+        is(score, 20, Grade.STRONG_YES, "");
+    }
+
+    @Test
+    void slowCodeLosesPointsEvenIfItsGrowthIsUnclear() {
+        Score score = planned().leavesOpen(15, "Can you do it in O(n)?", true).ends(20);
+
+        is(score, 17, Grade.YES, "It's too slow for larger inputs. Aim for O(n).");
     }
 
     @Test

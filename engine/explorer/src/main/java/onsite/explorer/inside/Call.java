@@ -21,6 +21,9 @@ final class Call {
 
     boolean interrupted;
 
+    /// Whether the explorer itself failed during the call. The result is then the exception.
+    boolean ownFault;
+
     /// How many events the trace had when it returned.
     int events;
 

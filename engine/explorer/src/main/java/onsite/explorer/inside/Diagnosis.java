@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ final class Diagnosis {
                         ? specification.firstWrong(run)
                         : run.all().stream().filter(call -> call.threw).findFirst();
         if (wrong.isPresent()) {
-            return wrongCall(run, wrong.get());
+            return wrongCall(run, wrong.get()).with(blamed(run, wrong.get()));
         }
         List<Worker> stuck =
                 run.stuck().stream()
@@ -58,14 +58,61 @@ final class Diagnosis {
                                                 && specification.couldReturn(run, worker.call))
                         .toList();
         if (!stuck.isEmpty()) {
-            return stuck(run, stuck);
+            return stuck(run, stuck)
+                    .with(blamed(run, Objects.requireNonNull(stuck.getFirst().call)));
         }
-        String printed = printed(run);
-        return new Finding(
-                "Wrong output",
-                printed.isEmpty() ? "It prints nothing." : "It prints " + printed + ".",
-                run,
-                List.of());
+        return new Finding("Wrong output", "", run, List.of())
+                .with(Finding.output(run.execution().printed, specification.output()));
+    }
+
+    /// The fact that says which call went wrong, and what it could have returned.
+    private List<List<String>> blamed(Program.Run run, Call call) {
+        int thread = 0;
+        while (!run.calls().get(thread).contains(call)) {
+            thread++;
+        }
+        int index = run.calls().get(thread).indexOf(call);
+        var fact = new ArrayList<>(List.of("blamed", run.threads().get(thread).name, "" + index));
+        if (prints == null) {
+            fact.addAll(rightResults(run, call));
+        }
+        return List.of(fact, earlier(run, call));
+    }
+
+    /// The fact that lists the calls that returned before this one, in order.
+    private static List<String> earlier(Program.Run run, Call call) {
+        var fields = new TreeMap<Integer, List<String>>();
+        for (int thread = 0; thread < run.calls().size(); thread++) {
+            List<Call> calls = run.calls().get(thread);
+            for (int index = 0; index < calls.size(); index++) {
+                Call each = calls.get(index);
+                if (each.returned()
+                        && !each.threw
+                        && !each.interrupted
+                        && (!call.returned() || each.end < call.end)) {
+                    fields.put(
+                            each.end,
+                            List.of(run.threads().get(thread).name, "" + index, each.result));
+                }
+            }
+        }
+        var fact = new ArrayList<>(List.of("earlier"));
+        fields.values().forEach(fact::addAll);
+        return fact;
+    }
+
+    /// The results of a call that would fit all earlier ones; none if it should have waited.
+    private List<String> rightResults(Program.Run run, Call call) {
+        var results = new ArrayList<>(specification.possible(run, call));
+        if (call.returned() && !call.threw && !call.interrupted) {
+            String actual = call.result;
+            results.removeIf(result -> {
+                call.result = result;
+                return specification.firstWrong(run).equals(Optional.of(call));
+            });
+            call.result = actual;
+        }
+        return results;
     }
 
     private static Finding livelock(Program.Run run) {
@@ -85,19 +132,19 @@ final class Diagnosis {
         if (call.threw) {
             return new Finding("Exception", name + " throws " + call.result + ".", run, List.of());
         }
-        Set<String> possible = specification.possible(run, call);
+        List<String> right = rightResults(run, call);
+        String did =
+                call.interrupted
+                        ? " is interrupted"
+                        : call.result.isEmpty() ? " returns" : " returns " + call.result;
+        if (right.isEmpty()) {
+            return new Finding(
+                    "Early return", name + did + ", but it should wait.", run, List.of());
+        }
         String sentence =
-                possible.isEmpty()
-                        ? " returns, but it should wait."
-                        : call.result.isEmpty()
-                                ? " returns too early."
-                                : " returns "
-                                        + call.result
-                                        + (possible.contains(call.result)
-                                                ? ", which no order of the calls explains."
-                                                : " instead of "
-                                                        + String.join(" or ", possible)
-                                                        + ".");
+                call.interrupted || call.result.isEmpty()
+                        ? did + ", but it should return normally."
+                        : did + " instead of " + String.join(" or ", right) + ".";
         return new Finding(
                 losesUpdate(run) ? "Lost update" : "Wrong result", name + sentence, run, List.of());
     }
@@ -126,9 +173,9 @@ final class Diagnosis {
         boolean spins = stuck.stream().anyMatch(worker -> worker.rests > 0);
         String names = join(stuck.stream().map(Diagnosis::name).toList());
         boolean one = stuck.size() == 1;
+        String waits = names + (one ? " waits" : " wait") + " forever.";
         if (losesUpdate(run)) {
-            String sentence = names + (one ? " waits" : " wait") + " forever, but could go on.";
-            return new Finding("Lost update", sentence, run, run.stuck());
+            return new Finding("Lost update", waits, run, run.stuck());
         }
         return spins
                 ? new Finding(
@@ -136,14 +183,7 @@ final class Diagnosis {
                         names + (one ? " never leaves its loop." : " never leave their loops."),
                         run,
                         run.stuck())
-                : new Finding(
-                        "Lost wake-up",
-                        names
-                                + (one
-                                        ? " waits forever, because nobody wakes it up."
-                                        : " wait forever, because nobody wakes them up."),
-                        run,
-                        run.stuck());
+                : new Finding("Endless wait", waits, run, run.stuck());
     }
 
     private static String name(Worker stuck) {

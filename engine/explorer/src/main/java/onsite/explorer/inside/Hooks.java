@@ -52,7 +52,7 @@ public final class Hooks {
             read = run.memory.read(me, reached, value);
         }
         if (run.trace != null) {
-            String text = Values.text(read.value());
+            String text = Values.shown(read.value());
             String old =
                     read.missed().isEmpty()
                             ? ""
@@ -87,7 +87,7 @@ public final class Hooks {
             run.memory.write(me, reached, old, value);
         }
         if (run.trace != null) {
-            String text = Values.text(value);
+            String text = Values.shown(value);
             String name = run.trace.field(reached);
             run.trace.add(
                     new Trace.Event(
@@ -128,7 +128,7 @@ public final class Hooks {
             return;
         }
         boolean isBoolean = reached.location().owner() instanceof boolean[];
-        String text = Values.text(isBoolean ? Byte.valueOf((byte) 1).equals(value) : value);
+        String text = Values.shown(isBoolean ? Byte.valueOf((byte) 1).equals(value) : value);
         run.trace.name(value, reached.name());
         run.trace.add(
                 new Trace.Event(
@@ -214,7 +214,10 @@ public final class Hooks {
         if (writes && (isVoid || value != null && !value.equals(false))) {
             run.changed();
         }
-        if (run.trace != null) {
+        if (run.trace != null && (method.equals("readLock") || method.equals("writeLock"))) {
+            // Only the next call, which locks or unlocks, is a step.
+            run.trace.name(value, method + "()");
+        } else if (run.trace != null) {
             run.trace.add(event(run.trace, me, value, isVoid, object, method, argument, where));
         }
     }
@@ -229,9 +232,9 @@ public final class Hooks {
             @Nullable Object argument,
             String where) {
         String name = trace.name(object);
-        String call = method + "(" + (argument == null ? "" : Values.text(argument)) + ")";
+        String call = method + "(" + (argument == null ? "" : Values.shown(argument)) + ")";
         String full = name.isEmpty() ? call : name + "." + call;
-        String result = Values.text(value);
+        String result = Values.shown(value);
         boolean atomic = Use.of(object) == Use.ATOMIC;
         String what =
                 atomic && method.equals("get") && argument == null
@@ -239,7 +242,7 @@ public final class Hooks {
                         : atomic && method.equals("set")
                                 ? "writes "
                                         + (name.isEmpty() ? "" : name + ": ")
-                                        + Values.text(argument)
+                                        + Values.shown(argument)
                                 : isVoid || method.startsWith("add")
                                         ? "calls " + full
                                         : "gets " + result + " from " + full;
@@ -254,7 +257,7 @@ public final class Hooks {
                 where,
                 what,
                 atomic ? name : "",
-                atomic ? Values.text(object) : "",
+                atomic ? Values.shown(object) : "",
                 effect,
                 Handles.location(object, argument));
     }

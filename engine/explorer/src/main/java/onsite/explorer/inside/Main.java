@@ -83,12 +83,18 @@ public final class Main {
             main.print("failed", "0", "Exception", String.valueOf(e.getMessage()));
         } catch (Unsupported e) {
             main.print("unsupported", String.valueOf(e.getMessage()));
+        } catch (RuntimeException | LinkageError e) {
+            return "own fault\t" + Values.text(e) + "\n";
         }
         return main.text.toString();
     }
 
     private void print(String... fields) {
         text.append(String.join("\t", fields)).append('\n');
+    }
+
+    private void print(List<String> fields) {
+        print(fields.stream().map(field -> field.replaceAll("\\s", " ")).toArray(String[]::new));
     }
 
     private void explore(Path submission, Path solution, List<Task> tasks, int seed)
@@ -143,6 +149,7 @@ public final class Main {
 
     private void print(int program, Sequences.BrokenRule rule) {
         print("broken rule", "" + program, rule.name(), rule.sentence());
+        rule.facts().forEach(this::print);
         for (int i = 0; i < rule.calls().size(); i++) {
             print("call", rule.calls().get(i), rule.steps().get(i));
         }
@@ -188,6 +195,7 @@ public final class Main {
 
     private void print(int program, Finding finding) {
         print("failed", "" + program, finding.name(), finding.sentence());
+        finding.facts().forEach(this::print);
         Execution run = finding.run().execution();
         if (run.trace != null) {
             for (Trace.Event event : run.trace.relevant(finding.stuck())) {

@@ -110,7 +110,16 @@ final class Program {
         }
         workers.forEach(worker -> worker.thread.start());
         execution.run();
+        calls.forEach(Program::requireNoOwnFault);
         return new Run(execution, workers, calls);
+    }
+
+    private static void requireNoOwnFault(List<Call> calls) {
+        for (Call call : calls) {
+            if (call.ownFault) {
+                throw new IllegalStateException(call.result);
+            }
+        }
     }
 
     /// What calls did that one thread made one after another. The last one may still wait.
@@ -161,6 +170,7 @@ final class Program {
             execution.add("I", Worker.Kind.PROGRAM, interruptions).thread.start();
         }
         execution.run();
+        requireNoOwnFault(calls);
         return new Alone(calls, execution.printed);
     }
 
@@ -193,6 +203,10 @@ final class Program {
                             ? String.valueOf(e.getMessage())
                             : e.getClass().getSimpleName();
             call.rule = e instanceof AssertionError;
+            if (OwnFault.is(e)) {
+                call.ownFault = true;
+                call.result = Values.text(e);
+            }
         }
         execution.began(me);
         call.end = ++execution.moments;
@@ -217,7 +231,10 @@ final class Program {
             if (e.getCause() instanceof Unsupported cause) {
                 throw cause;
             }
-            throw new ConstructorFailed(Objects.requireNonNullElse(e.getCause(), e));
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw OwnFault.is(cause)
+                    ? new IllegalStateException(cause)
+                    : new ConstructorFailed(cause);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

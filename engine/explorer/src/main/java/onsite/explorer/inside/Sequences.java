@@ -26,7 +26,17 @@ final class Sequences {
     ///
     /// @param calls that show it
     /// @param steps what each of them does
-    record BrokenRule(String name, String sentence, List<String> calls, List<String> steps) {}
+    /// @param facts as in [Finding]
+    record BrokenRule(
+            String name,
+            String sentence,
+            List<String> calls,
+            List<String> steps,
+            List<List<String>> facts) {
+        BrokenRule(String name, String sentence, List<String> calls, List<String> steps) {
+            this(name, sentence, calls, steps, List.of());
+        }
+    }
 
     /// @param text such as `0 3 3 1;2 0 1 1`: calls by their position in the program
     Optional<BrokenRule> explore(String text) {
@@ -103,13 +113,8 @@ final class Sequences {
         List<String> texts = calls.stream().map(call -> call.text).toList();
         List<String> steps = calls.stream().map(Sequences::step).toList();
         if (last >= calls.size() || last >= right.calls().size()) {
-            String printed = String.join(" ", actual.printed());
-            String sentence =
-                    (printed.isEmpty() ? "It prints nothing" : "It prints " + printed)
-                            + " instead of "
-                            + String.join(" ", right.printed())
-                            + ".";
-            return new BrokenRule("Wrong output", sentence, texts, steps);
+            var facts = Finding.output(actual.printed(), right.printed());
+            return new BrokenRule("Wrong output", "", texts, steps, facts);
         }
         Call call = calls.getLast();
         Call wanted = right.calls().get(last);

@@ -46,6 +46,12 @@ final class Specification {
         return new Answer(call.returned(), call.result, run.execution().printed);
     }
 
+    /// What the reference prints in the simplest order of threads.
+    List<String> output() {
+        var execution = new Execution(new Search(0, false), new Contention(), null);
+        return reference.run(execution).execution().printed;
+    }
+
     boolean allows(Program.Run run) {
         return new Explanation(run, Integer.MAX_VALUE, null).exists(List.of());
     }

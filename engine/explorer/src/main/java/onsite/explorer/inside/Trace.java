@@ -68,9 +68,12 @@ final class Trace {
                 .toList();
     }
 
-    /// A thread that does the same thing again and again does it once.
+    /// A thread that does the same thing again and again does it once, unless it prints.
     void add(Event event) {
-        boolean repeated = !events.isEmpty() && events.getLast().equals(event);
+        boolean repeated =
+                !events.isEmpty()
+                        && events.getLast().equals(event)
+                        && !event.what.startsWith("prints ");
         if (!repeated && events.size() < Limits.EVENTS) {
             events.add(event);
         }

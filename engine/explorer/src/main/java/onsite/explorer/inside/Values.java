@@ -1,11 +1,17 @@
 package onsite.explorer.inside;
 
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Values as text: the same for equal values, whatever class loader made them, and in every run.
 final class Values {
     private static final int LENGTH_MAX = 60;
+    private static final Pattern INTERNALS =
+            Pattern.compile("(?:[\\w.]+[.$])?(\\w+)@\\p{XDigit}+(?:\\[.*|…)?");
+
+    /// As a collection prints it, with an address that changes with every run.
+    private static final Pattern LAMBDA = Pattern.compile("[\\w.$]+\\$\\$Lambda/\\w+@\\p{XDigit}+");
 
     private Values() {}
 
@@ -19,8 +25,22 @@ final class Values {
                     case boolean[] array -> Arrays.toString(array);
                     default -> describesItself(value) ? value.toString() : name(value);
                 };
-        String line = text.replace('\n', ' ').replace('\t', ' ');
+        String line =
+                (text.contains("$$Lambda") ? LAMBDA.matcher(text).replaceAll("a lambda") : text)
+                        .replace('\n', ' ')
+                        .replace('\t', ' ')
+                        .replace("java.util.concurrent.locks.", "")
+                        .replace("java.util.concurrent.", "");
         return line.length() <= LENGTH_MAX ? line : line.substring(0, LENGTH_MAX) + "…";
+    }
+
+    /// For people: without the addresses and inner state of the JDK's locks, futures and threads.
+    static String shown(@Nullable Object value) {
+        String text = text(value);
+        if (value instanceof Thread) {
+            return "a Thread";
+        }
+        return INTERNALS.matcher(text).replaceFirst("a $1");
     }
 
     /// The toString of [Object] has a number that changes with every run.

@@ -91,6 +91,7 @@ func (d *diagnosis) explain(o *outcome) *finding {
 		wrong = d.specification.firstWrong(o)
 	}
 	if wrong != nil {
+		d.blame(o, wrong)
 		return d.wrongCall(o, wrong)
 	}
 	var stuck []*worker
@@ -100,12 +101,60 @@ func (d *diagnosis) explain(o *outcome) *finding {
 		}
 	}
 	if len(stuck) > 0 {
+		d.blame(o, stuck[0].call)
 		return o.explainStuck(stuck)
 	}
-	if printed := o.execution.words(); printed != "" {
-		return &finding{"Wrong output", "It prints " + printed + ".", o, nil}
+	right := perform(d.specification.reference, newExecution(&search{}, newContention(), false), nil)
+	current = o.execution
+	o.facts = outputFacts(o.execution.printed, right.execution.printed)
+	return &finding{"Wrong output", "", o, nil}
+}
+
+// outputFacts are the facts about wrong output, which Report puts into words.
+func outputFacts(printed, expected []string) [][]string {
+	return [][]string{append([]string{"printed"}, printed...), append([]string{"expected"}, expected...)}
+}
+
+// blame notes which call went wrong, and what it could have returned.
+func (d *diagnosis) blame(o *outcome, c *call) {
+	var possible []string
+	if d.prints == nil {
+		possible = d.rightResults(o, c)
 	}
-	return &finding{"Wrong output", "It prints nothing.", o, nil}
+	var before []*call
+	fields := map[*call][]string{}
+	for i, calls := range o.calls {
+		for index, each := range calls {
+			fields[each] = []string{o.threads[i].name, fmt.Sprint(index)}
+			if each.end > 0 && !each.panicked && (c.end == 0 || each.end < c.end) {
+				before = append(before, each)
+			}
+		}
+	}
+	sort.Slice(before, func(i, j int) bool { return before[i].end < before[j].end })
+	earlier := []string{"earlier"}
+	for _, each := range before {
+		earlier = append(append(earlier, fields[each]...), each.result)
+	}
+	if fields[c] != nil {
+		o.facts = [][]string{append(append([]string{"blamed"}, fields[c]...), possible...), earlier}
+	}
+}
+
+// rightResults are the results of a call that would fit all earlier ones; none if it should have
+// waited.
+func (d *diagnosis) rightResults(o *outcome, c *call) []string {
+	var right []string
+	actual := c.result
+	for each := range d.specification.possible(o, c) {
+		c.result = each
+		if c.end == 0 || c.panicked || d.specification.firstWrong(o) != c {
+			right = append(right, each)
+		}
+	}
+	c.result = actual
+	sort.Strings(right)
+	return right
 }
 
 func capital(text string) string {
@@ -128,23 +177,11 @@ func (d *diagnosis) wrongCall(o *outcome, c *call) *finding {
 	if c.panicked {
 		return &finding{"Panic", name + " panics: " + c.result + ".", o, nil}
 	}
-	possible := d.specification.possible(o, c)
-	sentence := ""
-	switch {
-	case len(possible) == 0:
-		sentence = " returns, but it should wait."
-	case c.result == "" && possible[""]:
-		sentence = " returns too early."
-	case possible[c.result]:
-		sentence = " returns " + c.result + ", which no order of the calls explains."
-	default:
-		var all []string
-		for each := range possible {
-			all = append(all, each)
-		}
-		sort.Strings(all)
-		sentence = " returns " + c.result + " instead of " + strings.Join(all, " or ") + "."
+	right := d.rightResults(o, c)
+	if len(right) == 0 {
+		return &finding{"Early return", strings.TrimSpace(name+" returns "+c.result) + ", but it should wait.", o, nil}
 	}
+	sentence := " returns " + c.result + " instead of " + strings.Join(right, " or ") + "."
 	bug := "Wrong result"
 	if x.losesUpdate() {
 		bug = "Lost update"
@@ -202,11 +239,11 @@ func (o *outcome) explainStuck(stuck []*worker) *finding {
 		x.events = x.events[:smaller(len(x.events), 30)]
 		return &finding{"Livelock", who + plural(one, " keeps", " keep") + " running, but never" + plural(one, " gets", " get") + " anywhere.", o, nil}
 	case x.losesUpdate():
-		return &finding{"Lost update", who + plural(one, " waits", " wait") + " forever, but could go on.", o, o.stuck()}
+		return &finding{"Lost update", who + plural(one, " waits", " wait") + " forever.", o, o.stuck()}
 	case spins || x.isEndless:
 		return &finding{"Endless loop", who + plural(one, " never leaves its loop.", " never leave their loops."), o, o.stuck()}
 	}
-	return &finding{"Lost wake-up", who + plural(one, " waits forever, because nobody wakes it up.", " wait forever, because nobody wakes them up."), o, o.stuck()}
+	return &finding{"Endless wait", who + plural(one, " waits", " wait") + " forever.", o, o.stuck()}
 }
 
 func plural(one bool, singular, several string) string {

@@ -239,6 +239,7 @@ func found(programs []onsiteKataProgram, file string, seed int) (lines [][]strin
 
 func reportRule(program int, rule *brokenRule) [][]string {
 	lines := [][]string{{"broken rule", strconv.Itoa(program), rule.name, rule.sentence}}
+	lines = append(lines, rule.facts...)
 	for _, each := range rule.calls {
 		lines = append(lines, []string{"call", each.text, each.step()})
 	}
@@ -253,6 +254,7 @@ func report(file string, program int, f *finding) [][]string {
 		return file + ":" + strconv.Itoa(line)
 	}
 	lines := [][]string{{"failed", strconv.Itoa(program), f.name, f.sentence}}
+	lines = append(lines, f.outcome.facts...)
 	x := f.outcome.execution
 	steps := x.withUnlocks(relevant(x.events, f.stuck))
 	x.distinguish(steps)

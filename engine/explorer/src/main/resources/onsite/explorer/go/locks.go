@@ -45,7 +45,7 @@ func (m *onsiteMutex) TryLock() bool {
 	x.contention.sawTry()
 	x.reach(m.address(), true, "lock")
 	if m.locked {
-		x.tell(event{what: x.lockText("doesn't get", m), location: m.address()})
+		x.tell(event{what: x.lockText("tries and fails to lock", m), location: m.address()})
 		return false
 	}
 	m.take(x)

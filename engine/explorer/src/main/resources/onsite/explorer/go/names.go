@@ -178,7 +178,13 @@ func (x *execution) short(value any) string {
 		}
 		return "a " + strings.TrimPrefix(typeName(v.Type().Elem()), "*")
 	}
-	shown := text(v, 0)
+	shown := strings.ReplaceAll(text(v, 0), "a chan struct {}", "a channel")
+	if v.Kind() == reflect.Chan && !v.IsNil() {
+		return "a channel"
+	}
+	if v.Kind() == reflect.Struct && v.Type().Name() != "" && (len(shown) > shortMax || strings.Contains(shown, "a chan")) {
+		return "a " + typeName(v.Type())
+	}
 	if len([]rune(shown)) > shortMax {
 		shown = string([]rune(shown)[:shortMax]) + "…"
 	}

@@ -40,6 +40,7 @@ type outcome struct {
 	execution *execution
 	threads   []*worker
 	calls     [][]*call
+	facts     [][]string // more lines for Report, once the run is explained
 }
 
 func (o *outcome) all() []*call {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 )
@@ -16,6 +15,7 @@ type sequences struct {
 type brokenRule struct {
 	name, sentence string
 	calls          []*call
+	facts          [][]string
 }
 
 // explore returns a broken rule, or nil. Calls are given by their position in the program, such as
@@ -45,7 +45,7 @@ func (s sequences) explore(text string) *brokenRule {
 // alone is what one goroutine did. Its last call may still wait.
 type alone struct {
 	calls   []*call
-	printed string
+	printed []string
 	crash   string
 }
 
@@ -65,7 +65,7 @@ func makeAlone(program func(*onsiteProgram), order []int) alone {
 	if o.execution.gaveUp != nil {
 		panic(*o.execution.gaveUp)
 	}
-	made := alone{printed: o.execution.words(), crash: o.execution.crash}
+	made := alone{printed: o.execution.printed, crash: o.execution.crash}
 	for _, each := range o.all() {
 		made.calls = append(made.calls, each)
 		if !each.returned() {
@@ -77,7 +77,7 @@ func makeAlone(program func(*onsiteProgram), order []int) alone {
 
 func (a alone) differsFrom(other alone) bool {
 	return a.firstDifference(other) >= 0 || len(a.calls) != len(other.calls) ||
-		a.printed != other.printed || a.crash != other.crash
+		strings.Join(a.printed, " ") != strings.Join(other.printed, " ") || a.crash != other.crash
 }
 
 func (a alone) firstDifference(other alone) int {
@@ -108,30 +108,22 @@ func (s sequences) shortened(calls []int) []int {
 func (s sequences) explain(order []int) *brokenRule {
 	right, actual := makeAlone(s.reference, order), makeAlone(s.submitted, order)
 	if actual.crash != "" {
-		return &brokenRule{"Panic", capital(actual.crash), actual.calls}
+		return &brokenRule{"Panic", capital(actual.crash), actual.calls, nil}
 	}
 	last := actual.firstDifference(right)
 	if last < 0 {
-		sentence := fmt.Sprintf("It prints %s instead of %s.", orNothing(actual.printed), orNothing(right.printed))
-		return &brokenRule{"Wrong output", sentence, actual.calls}
+		return &brokenRule{"Wrong output", "", actual.calls, outputFacts(actual.printed, right.printed)}
 	}
 	calls, c, wanted := actual.calls[:last+1], actual.calls[last], right.calls[last]
 	switch {
 	case c.panicked:
-		return &brokenRule{"Panic", c.text + " panics: " + c.result + ".", calls}
+		return &brokenRule{"Panic", c.text + " panics: " + c.result + ".", calls, nil}
 	case !c.returned():
-		return &brokenRule{"Endless wait", strings.TrimSpace(c.text+" waits forever, but it should return "+wanted.answer()) + ".", calls}
+		return &brokenRule{"Endless wait", strings.TrimSpace(c.text+" waits forever, but it should return "+wanted.answer()) + ".", calls, nil}
 	case !wanted.returned():
-		return &brokenRule{"Wrong result", strings.TrimSpace(c.text+" returns "+c.result) + ", but it should wait.", calls}
+		return &brokenRule{"Wrong result", strings.TrimSpace(c.text+" returns "+c.result) + ", but it should wait.", calls, nil}
 	}
-	return &brokenRule{"Wrong result", c.text + " returns " + c.result + " instead of " + wanted.answer() + ".", calls}
-}
-
-func orNothing(printed string) string {
-	if printed == "" {
-		return "nothing"
-	}
-	return printed
+	return &brokenRule{"Wrong result", c.text + " returns " + c.result + " instead of " + wanted.answer() + ".", calls, nil}
 }
 
 // step completes a sentence that starts with the goroutine.

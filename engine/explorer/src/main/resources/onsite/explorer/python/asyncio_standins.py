@@ -13,7 +13,7 @@ _REAL = (
     "FIRST_EXCEPTION", "Future", "InvalidStateError", "QueueEmpty", "QueueFull", "QueueShutDown",
     "Task", "TaskGroup", "TimeoutError", "create_task", "current_task", "ensure_future", "gather",
     "get_event_loop", "get_running_loop", "iscoroutine", "iscoroutinefunction", "isfuture",
-    "shield", "sleep", "timeout", "timeout_at", "wait", "wait_for",
+    "exceptions", "shield", "sleep", "timeout", "timeout_at", "wait", "wait_for",
 )  # fmt: skip
 
 

@@ -30,6 +30,10 @@ class Specification:
             self._answers[order] = (result, run.execution.printed)
         return self._answers[order]
 
+    def output(self):
+        """What the reference prints in the simplest order of threads."""
+        return self._reference.run(Search(), Contention()).execution.printed
+
     def allows(self, run):
         return _Explanation(self, run).exists(())
 
@@ -116,6 +120,7 @@ class Finding:
         self.sentence = sentence
         self.run = run
         self.stuck = stuck
+        self.facts = []  # more lines for `Report`
 
 
 class Diagnosis:
@@ -152,18 +157,47 @@ class Diagnosis:
         else:
             wrong = next((call for call in run.all() if call.threw), None)
         if wrong is not None:
-            return self._wrong_call(run, wrong)
+            return self._blaming(self._wrong_call(run, wrong), wrong)
         stuck = [
             worker
             for worker in run.stuck()
             if self._prints or self._specification.possible(run, worker.call)
         ]
         if stuck:
-            return _stuck(run, stuck)
-        printed = " ".join(run.execution.printed)
-        return Finding(
-            "Wrong output", f"It prints {printed}." if printed else "It prints nothing.", run
+            return self._blaming(_stuck(run, stuck), stuck[0].call)
+        finding = Finding("Wrong output", "", run)
+        expected = self._specification.output()
+        finding.facts = [("printed", *run.execution.printed), ("expected", *expected)]
+        return finding
+
+    def _blaming(self, finding, call):
+        """Adds which call went wrong, and what it could have returned."""
+        run = finding.run
+        possible = () if self._prints else self._right_results(run, call)
+        for thread, calls in zip(run.threads, run.calls):
+            if call in calls:
+                finding.facts.append(("blamed", thread.name, calls.index(call), *possible))
+        earlier = sorted(
+            (each.end, thread.name, index, each.result)
+            for thread, calls in zip(run.threads, run.calls)
+            for index, each in enumerate(calls)
+            if each.returned() and not each.threw and (not call.end or each.end < call.end)
         )
+        finding.facts.append(("earlier", *(field for each in earlier for field in each[1:])))
+        return finding
+
+    def _right_results(self, run, call):
+        """The results of a call that would fit all earlier ones; none if it should have waited."""
+        possible = sorted(self._specification.possible(run, call))
+        if not call.returned() or call.threw:
+            return possible
+        actual, right = call.result, []
+        for result in possible:
+            call.result = result
+            if self._specification.first_wrong(run) is not call:
+                right.append(result)
+        call.result = actual
+        return right
 
     def _wrong_call(self, run, call):
         del run.execution.events[call.events :]
@@ -171,15 +205,12 @@ class Diagnosis:
         name = call.text if thread.name == AFTERWARDS else f"{thread.name}'s {call.text}"
         if call.threw:
             return Finding("Exception", f"{name} raises {call.result}.", run)
-        possible = self._specification.possible(run, call)
-        if not possible:
-            sentence = " returns, but it should wait."
-        elif call.result == "None" and possible == {"None"}:
-            sentence = " returns too early."
-        elif call.result in possible:
-            sentence = f" returns {call.result}, which no order of the calls explains."
-        else:
-            sentence = f" returns {call.result} instead of {' or '.join(sorted(possible))}."
+        right = self._right_results(run, call)
+        if not right:
+            is_void = call.result == "None" and self._specification.possible(run, call) <= {"None"}
+            did = "returns" if is_void else f"returns {call.result}"
+            return Finding("Early return", f"{name} {did}, but it should wait.", run)
+        sentence = f" returns {call.result} instead of {' or '.join(right)}."
         return Finding(
             "Lost update" if _loses_update(run) else "Wrong result", name + sentence, run
         )
@@ -228,18 +259,13 @@ def _stuck(run, stuck):
             return Finding("Deadlock", sentence, run, run.stuck())
     names = _join([_name(each) for each in stuck])
     one = len(stuck) == 1
+    waits = f"{names} {'waits' if one else 'wait'} forever."
     if _loses_update(run):
-        sentence = f"{names} {'waits' if one else 'wait'} forever, but could go on."
-        return Finding("Lost update", sentence, run, run.stuck())
+        return Finding("Lost update", waits, run, run.stuck())
     if any(each.action == "loop" for each in stuck):
         sentence = names + (" never leaves its loop." if one else " never leave their loops.")
         return Finding("Endless loop", sentence, run, run.stuck())
-    sentence = names + (
-        " waits forever, because nobody wakes it up."
-        if one
-        else " wait forever, because nobody wakes them up."
-    )
-    return Finding("Lost wake-up", sentence, run, run.stuck())
+    return Finding("Endless wait", waits, run, run.stuck())
 
 
 def _name(worker):

@@ -29,6 +29,36 @@ class Unsupported(BaseException):
         self.line = line
 
 
+class OwnFault(Unsupported):
+    """An error in a kata's program or in the explorer, which says nothing about the submission."""
+
+    def __init__(self, error):
+        super().__init__(f"{type(error).__name__}: {error}")
+
+
+_SCHEDULER = {"execution", "progress", "search", "tasks"}
+
+
+def frames(error):
+    """The frames that an exception has left, outermost first."""
+    found, trace = [], error.__traceback__
+    while trace:
+        found.append(trace.tb_frame)
+        trace = trace.tb_next
+    return found
+
+
+def is_own(error):
+    """Whether our code raised an exception that the submission can't have provoked."""
+    left = frames(error)
+    if not left:
+        return False
+    if left[-1].f_code.co_filename == "program":
+        return isinstance(error, NameError)
+    unintended = isinstance(error, (NameError, AttributeError, LookupError, ArithmeticError))
+    return unintended and left[-1].f_globals.get("__name__") in _SCHEDULER
+
+
 def refuse(what):
     """Ends the run, because the submission uses something that we can't check."""
     frame = sys._getframe(1)
@@ -177,7 +207,8 @@ class Execution:
             ended = True
         except Killed:
             pass
-        except BaseException:  # a thread of the submission, which dies alone
+        except BaseException as error:  # a thread of the submission, which dies alone
+            self.note(error)
             ended = True
         _Carrier.idle.append(worker.carrier)
         if self.dead:
@@ -186,6 +217,11 @@ class Execution:
         worker.finished = ended
         self.changed()
         self._go_on(worker)
+
+    def note(self, error):
+        """Makes the run end without a verdict if an exception is our own fault."""
+        if not self.unsupported and is_own(error):
+            self.unsupported = OwnFault(error)
 
     def _go_on(self, me, yields=False):
         """Decides who runs next, and returns when it's this worker's turn again."""

@@ -12,7 +12,7 @@ import execution
 import limits
 import weaver
 from diagnosis import Diagnosis, Specification, holder
-from execution import Execution, Unsupported
+from execution import Execution, OwnFault, Unsupported
 from program import AFTERWARDS, Program
 from search import Contention, Search, Walk
 from sequences import Sequences, step
@@ -73,6 +73,8 @@ class Exploration:
             if large:
                 return self.explore(0, limits.LARGE_RUNS, 0)
             return self.explore(1, limits.PICKED_RUNS, limits.PICKED_RUNS)
+        except OwnFault:
+            raise
         except Unsupported:
             return None
 
@@ -175,9 +177,13 @@ def found(task, seed, more=limits.MORE_RUNS):
                     return report(task, number, finding)
         return [("passed", sum(each.runs for _, each in every))]
     except SyntaxError as error:
+        if error.filename == "program":
+            return [("own fault", OwnFault(error).what)]
         return [("rejected", error.lineno or 0, error.offset or 0, error.msg)]
     except Misfit as error:
         return [("misfit", error)]
+    except OwnFault as error:
+        return [("own fault", error.what)]
     except Unsupported as error:
         if broken:
             return broken_rule(*broken)
@@ -185,19 +191,28 @@ def found(task, seed, more=limits.MORE_RUNS):
         return [("unsupported", where, error.what)]
     except Exception as error:
         text = f"{type(error).__name__}: {error}"
+        if not is_of_creation(error):
+            return [("own fault", text)]
         return [("failed", 0, "Exception", f"Creating the object raises {text}.")]
+
+
+def is_of_creation(error):
+    """Whether the submission is to blame for an exception outside the calls of the threads."""
+    files = {frame.f_code.co_filename for frame in execution.frames(error)}
+    waits = isinstance(error, RuntimeError) and "constructor" in str(error)
+    return waits or not execution.is_own(error) and bool(files & {execution.SUBMISSION, "program"})
 
 
 def broken_rule(number, rule):
     steps = [("call", call.text, step(call)) for call in rule.calls]
-    return [("broken rule", number, rule.name, rule.sentence), *steps]
+    return [("broken rule", number, rule.name, rule.sentence), *rule.facts, *steps]
 
 
 def report(task, number, finding):
     def where(line):
         return f"{task['file']}:{line}" if line else ""
 
-    lines = [("failed", number, finding.name, finding.sentence)]
+    lines = [("failed", number, finding.name, finding.sentence), *finding.facts]
     run = finding.run.execution
     for event in relevant(run.events, finding.stuck):
         lines.append(

@@ -40,6 +40,7 @@ class Call:
         run.me.call = None
 
     def raised(self, run, error):
+        run.note(error)
         self.threw = True
         self.is_over(run, type(error).__name__ + (f": {error}" if str(error) else ""))
 

@@ -9,10 +9,11 @@ _WAITS = object()
 
 
 class BrokenRule:
-    def __init__(self, name, sentence, calls):
+    def __init__(self, name, sentence, calls, facts=()):
         self.name = name
         self.sentence = sentence
         self.calls = calls
+        self.facts = facts  # more lines for `Report`
 
 
 class Sequences:
@@ -68,9 +69,8 @@ class Sequences:
         pairs = list(zip(actual.replies, right.replies))
         last = next((i for i, (one, other) in enumerate(pairs) if one != other), None)
         if last is None:
-            printed, wanted = " ".join(actual.printed), " ".join(right.printed)
-            sentence = f"It prints {printed or 'nothing'} instead of {wanted or 'nothing'}."
-            return BrokenRule("Wrong output", sentence, actual.calls)
+            facts = [("printed", *actual.printed), ("expected", *right.printed)]
+            return BrokenRule("Wrong output", "", actual.calls, facts)
         calls = actual.calls[: last + 1]
         call, wanted = actual.calls[last], right.calls[last]
         if call.threw and not wanted.threw:

@@ -182,6 +182,8 @@ class TaskExecution(Execution):
             if worker is not None:
                 worker.awaited = self.of_task.get(_awaited(task))
         for task in self.of_task:
+            if task.done() and not task.cancelled() and task.exception():
+                self.note(task.exception())
             _end(task)
         asyncio._set_running_loop(None)
         if self.unsupported:
@@ -345,6 +347,8 @@ class TaskExecution(Execution):
         if me is None or self.dead:
             return
         code = coroutine.cr_code
+        if code.co_filename == __file__:  # a pause in a clock, which can't be awaited
+            return
         name = "a coroutine function" if code.co_filename == "program" else code.co_name + "()"
         callers = [line for file, line, _ in coroutine.cr_origin or () if file == SUBMISSION]
         line, me.line = me.line, callers[0] if callers else me.line
@@ -485,6 +489,7 @@ class _Awaiting(ast.NodeTransformer):
 
     def __init__(self):
         self.functions = []
+        self._locals = frozenset()  # of the functions around the current node
 
     def compiled(self, source, mode):
         tree = ast.fix_missing_locations(self.visit(ast.parse(source, "program", mode)))
@@ -497,15 +502,27 @@ class _Awaiting(ast.NodeTransformer):
         return ast.Await(ast.Call(ast.Name("_value", ast.Load()), [node], []))
 
     def visit_Lambda(self, node):
+        """Python has no async lambda, so a factory gets the local variables that this one uses."""
+        used = {each.id for each in ast.walk(node.body) if isinstance(each, ast.Name)}
+        captured = ", ".join(sorted(used & self._locals))
+        self._visit_function(node)
+        call = f"_function_{len(self.functions)}({captured})"
+        factory = ast.parse(f"def {call}:\n async def callback(): pass\n return callback").body[0]
+        factory.body[0].args, factory.body[0].body = node.args, [ast.Return(node.body)]
+        self.functions.append(factory)
+        return ast.parse(call, mode="eval").body
+
+    def _visit_function(self, node):
+        outer = self._locals
+        self._locals = outer | {each.arg for each in node.args.args}
+        for each in ast.walk(node):
+            if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store):
+                self._locals |= {each.id}
         self.generic_visit(node)
-        function = ast.parse(f"async def _function_{len(self.functions)}(): pass").body[0]
-        function.args = node.args
-        function.body = [ast.Return(node.body)]
-        self.functions.append(function)
-        return ast.Name(function.name, ast.Load())
+        self._locals = outer
 
     def visit_FunctionDef(self, node):
-        self.generic_visit(node)
+        self._visit_function(node)
         function = ast.parse(f"async def {node.name}(): pass").body[0]
         function.args, function.body = node.args, node.body
         return function

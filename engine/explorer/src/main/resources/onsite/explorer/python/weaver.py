@@ -47,8 +47,8 @@ _USUAL = {
     "typing": "Any Callable Dict Generic Iterable List Optional Set Tuple TypeVar Union",
 }
 _USUAL_MODULES = {
-    "collections", "functools", "heapq", "itertools", "logging", "math", "queue", "random",
-    "threading", "time",
+    "asyncio", "collections", "functools", "heapq", "itertools", "logging", "math", "queue",
+    "random", "threading", "time",
 }  # fmt: skip
 
 

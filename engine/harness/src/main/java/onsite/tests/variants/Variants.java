@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import onsite.exercise.Parameter;
 import onsite.exercise.Signature;
+import onsite.exercise.Type;
 import onsite.tests.Calls;
 import onsite.tests.Input;
 import onsite.tests.ListValue;
@@ -30,6 +31,27 @@ public final class Variants {
                             .toList();
             case Signature.Function function -> ofArguments(function.method().parameters());
         };
+    }
+
+    /// Whether each row of the argument is an edge: two nodes, and perhaps a weight.
+    public static boolean isEdgeList(Parameter parameter) {
+        return EDGES.contains(parameter.name()) && parameter.type().toString().equals("int[][]");
+    }
+
+    /// Deeply nested forms of each string argument. They only fit strings that are full of
+    /// brackets.
+    public static List<Variant<Input>> nested(Signature signature) {
+        var variants = new ArrayList<Variant<Input>>();
+        if (signature instanceof Signature.Function function) {
+            List<Parameter> parameters = function.method().parameters();
+            for (int i = 0; i < parameters.size(); i++) {
+                if (parameters.get(i).type() == Type.Scalar.STRING) {
+                    variants.addAll(
+                            all(i, Nestings.all(), String.class::cast, Function.identity()));
+                }
+            }
+        }
+        return variants;
     }
 
     /// The variants of each argument. Those of arguments with the same type take turns, after those

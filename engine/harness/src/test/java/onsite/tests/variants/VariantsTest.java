@@ -45,6 +45,28 @@ class VariantsTest {
                 .containsEntry("values rise, then fall", ints(1, 3, 5, 6, 4, 2));
     }
 
+    private static List<Object> nested(String text) {
+        var function =
+                new Signature.Function(Method.parse("f(s: string) -> int"), new Answer.Returned());
+        return Variants.nested(function).stream()
+                .flatMap(variant -> {
+                    try {
+                        return variant.change().apply(input(text)).arguments().stream();
+                    } catch (Variant.Misfit _) {
+                        return Stream.empty();
+                    }
+                })
+                .toList();
+    }
+
+    @Test
+    void nestingsKeepToTheGrammarAndTheLengthOfAText() {
+        assertThat(nested("(1)-(2)-34")).contains("-(-(-(1)))").doesNotContain("((1+1)+1)");
+        assertThat(nested("2[a]3[bc]")).containsExactly("1[1[a]b]b", "1[1[a]b]");
+        assertThat(nested("()()()()")).containsExactly("(()(()))", "((())())");
+        assertThat(nested("a long sentence (with a remark)")).isEmpty();
+    }
+
     @Test
     void differentValuesBecomeSmallButKeepTheirOrder() {
         assertThat(Sequences.rising(new long[] {1_000, 7, 1_000, 500})).containsExactly(7, 8, 9, 9);

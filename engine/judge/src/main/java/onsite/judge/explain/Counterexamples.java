@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import onsite.exercise.Judgement.Counterexample;
 import onsite.exercise.Problem;
 import onsite.judge.check.AnswerChecker;
@@ -76,12 +77,15 @@ public final class Counterexamples {
         this.othersWait = othersWait;
     }
 
+    /// Stays inside the known task, or inside the follow-up that the tests belong to.
+    ///
     /// @param failed the tests that failed in this way, in their order; at least one
     public Finding of(Problem problem, Program submission, Kind kind, List<TestCase> failed)
             throws IOException, InterruptedException, PackageFault {
         long began = System.nanoTime();
         BooleanSupplier late = () -> isOver(System.nanoTime() - began);
-        try (var search = new Search(problem, submission, kind, late)) {
+        String followUp = failed.getFirst().followUp();
+        try (var search = new Search(problem, followUp, submission, kind, late)) {
             String first = failed.getFirst().input();
             Optional<Trial.Failing> alone = search.of(List.of(first)).getFirst();
             if (alone.isEmpty() && search.answered()) {
@@ -121,7 +125,7 @@ public final class Counterexamples {
                             .filter(each ->
                                     !Shrinking.isSimpler(problem.signature(), first, each.input()))
                             .toList();
-            return new Finding(false, confirmed(problem, submission, kind, notLarger));
+            return new Finding(false, confirmed(problem, followUp, submission, kind, notLarger));
         }
     }
 
@@ -131,13 +135,17 @@ public final class Counterexamples {
 
     /// The simplest that fails in a fresh process too.
     private Optional<Counterexample> confirmed(
-            Problem problem, Program submission, Kind kind, List<Shrinking.Found> found)
+            Problem problem,
+            String followUp,
+            Program submission,
+            Kind kind,
+            List<Shrinking.Found> found)
             throws IOException, InterruptedException, PackageFault {
         List<Shrinking.Found> simplestFirst = new ArrayList<>(found);
         Collections.reverse(simplestFirst);
         for (Shrinking.Found each :
                 simplestFirst.subList(0, Math.min(CONFIRMATIONS_MAX, simplestFirst.size()))) {
-            try (var alone = new Search(problem, submission, kind, () -> false)) {
+            try (var alone = new Search(problem, followUp, submission, kind, () -> false)) {
                 Optional<Trial.Failing> failing = alone.of(List.of(each.input())).getFirst();
                 if (failing.isPresent()) {
                     return Optional.of(
@@ -175,6 +183,7 @@ public final class Counterexamples {
         private static final long ANSWERED_CHARACTERS_MAX = 16 << 20;
 
         private final Problem problem;
+        private final String followUp;
         private final Kind kind;
         private final BooleanSupplier late;
         private final Speaker reference;
@@ -182,9 +191,15 @@ public final class Counterexamples {
         private boolean answered;
 
         /// @param late whether no further inputs are to be tried
-        Search(Problem problem, Program submission, Kind kind, BooleanSupplier late)
+        Search(
+                Problem problem,
+                String followUp,
+                Program submission,
+                Kind kind,
+                BooleanSupplier late)
                 throws IOException, InterruptedException, PackageFault {
             this.problem = problem;
+            this.followUp = followUp;
             this.kind = kind;
             this.late = late;
             this.reference = new Speaker(references.reference(problem));
@@ -210,7 +225,7 @@ public final class Counterexamples {
                 return failing;
             }
             BitSet valid = authors.ask(problem, author -> author.validAmong(inputs));
-            List<Integer> places = valid.stream().boxed().toList();
+            List<Integer> places = alike(inputs, valid.stream().boxed().toList());
             List<Optional<RunLog.Outcome>> right =
                     reference.answers(places.stream().map(inputs::get).toList());
             List<Integer> answered = new ArrayList<>();
@@ -230,6 +245,17 @@ public final class Counterexamples {
                                             outcome.orElse(null) instanceof RunLog.Answered);
             judge(inputs, answered, expected, given, failing);
             return failing;
+        }
+
+        /// The places of the valid inputs that raise the same follow-up, or none either.
+        private List<Integer> alike(List<String> inputs, List<Integer> valid)
+                throws IOException, InterruptedException, PackageFault {
+            List<String> asked = valid.stream().map(inputs::get).toList();
+            List<String> questions = authors.ask(problem, author -> author.followUps(asked));
+            return IntStream.range(0, valid.size())
+                    .filter(i -> questions.get(i).equals(followUp))
+                    .mapToObj(valid::get)
+                    .toList();
         }
 
         private Failing thrown(String expected, RunLog.Threw threw) {

@@ -67,6 +67,15 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
                         new Bar(4, 0.65, 0.2, 1 << 20),
                         new Bar(4, 0.65, 0.2, 1 << 20));
 
+        /// The same without the input, which leaves smaller amounts.
+        static final Evidence EXTRA =
+                new Evidence(
+                        128,
+                        0.08,
+                        0,
+                        new Bar(4, 0.65, 0.2, 16 << 10),
+                        new Bar(4, 0.65, 0.2, 16 << 10));
+
         /// Whether so many and such large amounts are enough to call something slower.
         boolean suffices(List<Sample> samples) {
             return slower.isReached(samples);

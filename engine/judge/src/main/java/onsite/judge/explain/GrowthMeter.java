@@ -28,6 +28,7 @@ public final class GrowthMeter {
     private static final int ROUNDS_MIN = 2;
     private static final int OVERDRAFT = 2;
     private static final int ROUNDS_MAX = 12;
+    private static final long TIMEABLE_MICROS = 5_000;
 
     private final Runner runner;
     private final Duration budget;
@@ -69,7 +70,15 @@ public final class GrowthMeter {
     }
 
     private static List<ScaleFamily> slowestFirst(List<TestCase> cases, RunLog log) {
-        return ScaleFamily.of(cases, log).stream()
+        List<ScaleFamily> all = ScaleFamily.of(cases, log);
+        // Beside the sizes of a follow-up, those of the known task may be too small to time.
+        List<ScaleFamily> larger =
+                all.stream().filter(family -> !family.tests().getLast().isKnown()).toList();
+        return all.stream()
+                .filter(family ->
+                        larger.isEmpty()
+                                || larger.contains(family)
+                                || family.slowestMicros() >= TIMEABLE_MICROS)
                 .sorted(Comparator.comparingLong(ScaleFamily::slowestMicros).reversed())
                 .toList();
     }

@@ -18,26 +18,61 @@ final class HeapFit {
     /// Of the sizes that could be afforded the largest ones show the growth best.
     private static final int SIZES_MAX = 6;
 
+    private static final int FLAT_SIZES = 4;
+
+    /// A few boxed numbers come and go with the values of a test.
+    private static final int FLAT_BYTES_MAX = 256;
+
+    /// Half a bit for each element, so that not even a bit set counts as constant.
+    private static final int FLAT_ELEMENTS_PER_BYTE = 16;
+
     private HeapFit() {}
 
     static GrowthFit of(
             Growth expected, List<List<Weighed>> families, ToLongFunction<Weighed> bytes) {
+        return of(expected, families, bytes, Evidence.WEIGHED);
+    }
+
+    /// The growth without the input. A constant can be 0 bytes, which no curve fits.
+    static GrowthFit ofExtra(Growth expected, List<List<Weighed>> families) {
+        List<List<Weighed>> growing =
+                families.stream().filter(family -> !family.isEmpty() && !isFlat(family)).toList();
+        if (!growing.isEmpty()) {
+            return of(expected, growing, Weighed::extra, Evidence.EXTRA);
+        }
+        boolean isSure = families.stream().allMatch(family -> family.size() >= FLAT_SIZES);
+        return new GrowthFit(
+                isSure ? Optional.of(Growth.CONSTANT) : Optional.empty(),
+                0,
+                0,
+                samples(families.getFirst(), Weighed::extra));
+    }
+
+    private static boolean isFlat(List<Weighed> family) {
+        Weighed last = family.getLast();
+        long added = last.extra() - family.get(Math.max(0, family.size() - FLAT_SIZES)).extra();
+        return added <= Math.min(FLAT_BYTES_MAX, last.test().size() / FLAT_ELEMENTS_PER_BYTE);
+    }
+
+    private static GrowthFit of(
+            Growth expected,
+            List<List<Weighed>> families,
+            ToLongFunction<Weighed> bytes,
+            Evidence evidence) {
         List<List<Sample>> samples =
                 families.stream().map(family -> samples(family, bytes)).toList();
-        GrowthFit fit = fit(expected, samples);
+        GrowthFit fit = new Curves(samples, evidence).fit(expected);
         if (fit.measured().equals(Optional.of(expected)) || fit.isSlowerThan(expected)) {
             return fit;
         }
         Optional<Growth> added =
-                fit(expected, samples.stream().map(HeapFit::added).toList()).measured();
+                new Curves(samples.stream().map(HeapFit::added).toList(), evidence)
+                        .fit(expected)
+                        .measured();
         if (added.equals(Optional.of(expected))) {
             return new GrowthFit(added, fit.exponent(), fit.excess(), fit.samples());
         }
         return added.equals(fit.measured()) ? fit : fit.notClear();
-    }
-
-    private static GrowthFit fit(Growth expected, List<List<Sample>> samples) {
-        return new Curves(samples, Evidence.WEIGHED).fit(expected);
     }
 
     private static List<Sample> samples(List<Weighed> family, ToLongFunction<Weighed> bytes) {

@@ -12,7 +12,7 @@ import onsite.workshop.run.RunLog;
 
 /// One process of a submission in which tests are weighed and not answered, within a budget.
 final class HeapWeighing implements AutoCloseable {
-    private static final Pattern WEIGHT = Pattern.compile("\\[(\\d+),(\\d+)]");
+    private static final Pattern WEIGHT = Pattern.compile("\\[(\\d+),(\\d+),(\\d+)]");
 
     /// A size takes about twice as long as the one before.
     private static final int NEXT_SIZE = 2;
@@ -32,7 +32,13 @@ final class HeapWeighing implements AutoCloseable {
     ///
     /// @param allocated no less than what it holds
     /// @param live no more than what it holds; 0 if nobody looked
-    record Weighed(TestCase test, long allocated, long live) {
+    /// @param input the part of `allocated` that Onsite needs to build the arguments
+    record Weighed(TestCase test, long allocated, long live, long input) {
+        /// An upper bound for what the submission holds beside its input.
+        long extra() {
+            return Math.max(0, allocated - input);
+        }
+
         boolean isExact() {
             return allocated == live;
         }
@@ -85,7 +91,8 @@ final class HeapWeighing implements AutoCloseable {
                         new Weighed(
                                 test,
                                 Long.parseLong(weight.group(1)),
-                                Long.parseLong(weight.group(2))));
+                                Long.parseLong(weight.group(2)),
+                                Long.parseLong(weight.group(3))));
             }
         }
         return Optional.empty();

@@ -2,7 +2,10 @@ package onsite.judge.explain;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import onsite.exercise.Growth;
+import onsite.exercise.Signature;
+import onsite.exercise.Type;
 import onsite.judge.tests.TestCase;
 
 /// What any submission has to hold: the input and the answer, whose memory grows like their text.
@@ -13,22 +16,58 @@ final class HeldAnyway {
     /// A power is taken to be the next whole one above it, less what numbers with more digits add.
     private static final double MORE_DIGITS = 0.3;
 
+    /// The text of a `long`, which takes the same memory however many digits it has.
+    private static final int NUMBER_CHARACTERS_MAX = 20;
+
     private HeldAnyway() {}
 
     /// @param families in ascending order of size
     static Growth growth(Collection<List<TestCase>> families) {
+        return growth(families, test -> test.input().length() + test.expected().length());
+    }
+
+    /// The answer alone. One that reuses the input takes no memory: an argument that is modified,
+    /// or the nodes of the one list or tree that was given.
+    static Growth answer(Signature signature, Collection<List<TestCase>> families) {
+        return signature instanceof Signature.Function function && reusesInput(function)
+                ? Growth.CONSTANT
+                : growth(families, test -> test.expected().length());
+    }
+
+    private static boolean reusesInput(Signature.Function function) {
+        Type result = function.method().result();
+        return switch (function.answer()) {
+            case Signature.Answer.Argument _,
+                    Signature.Answer.Prefix _,
+                    Signature.Answer.NodeOf _ ->
+                    true;
+            case Signature.Answer.Copy _, Signature.Answer.RoundTrip _ -> false;
+            case Signature.Answer.Returned _ ->
+                    result instanceof Type.Linked
+                            && function.method().parameters().stream()
+                                            .filter(each -> each.type().equals(result))
+                                            .count()
+                                    == 1;
+        };
+    }
+
+    private static Growth growth(
+            Collection<List<TestCase>> families, ToIntFunction<TestCase> characters) {
         return families.stream()
-                .map(HeldAnyway::growth)
+                .map(family -> growthOfOne(family, characters))
                 .max(Growth::compareTo)
                 .orElse(Growth.CONSTANT);
     }
 
-    private static Growth growth(List<TestCase> family) {
+    private static Growth growthOfOne(List<TestCase> family, ToIntFunction<TestCase> characters) {
         TestCase first = family.getFirst();
         TestCase last = family.getLast();
-        double power =
-                Math.log(characters(last) / characters(first))
-                        / Math.log((double) last.size() / first.size());
+        if (characters.applyAsInt(last) <= NUMBER_CHARACTERS_MAX) {
+            return Growth.CONSTANT;
+        }
+        double factor =
+                (double) characters.applyAsInt(last) / Math.max(1, characters.applyAsInt(first));
+        double power = Math.log(factor) / Math.log((double) last.size() / first.size());
         if (last.size() <= EXPONENTIAL_SIZE_MAX && power >= EXPONENTIAL_POWER_MIN) {
             return Growth.EXPONENTIAL;
         }
@@ -39,9 +78,5 @@ final class HeldAnyway {
             return Growth.LINEAR;
         }
         return power <= 2 + MORE_DIGITS ? Growth.QUADRATIC : Growth.CUBIC;
-    }
-
-    private static double characters(TestCase test) {
-        return Math.max(1, test.input().length() + test.expected().length());
     }
 }

@@ -19,8 +19,8 @@ import onsite.judge.tests.TestCase;
 import onsite.workshop.language.Program;
 import onsite.workshop.run.Runner;
 
-/// Measures how the heap memory of a submission grows over the scale families, its input and its
-/// answer included. Thread-safe.
+/// Measures how the heap memory of a submission grows over the scale families: in total, and
+/// without the input, which is the extra memory that interviewers ask for. Thread-safe.
 ///
 /// The runtime of the language weighs each test, in a process of its own. Python counts what is
 /// held, to the byte. Java and Go count what is allocated, which is never less than what is held,
@@ -98,25 +98,58 @@ public final class MemoryMeter {
             return Optional.empty();
         }
         GrowthFit most = HeapFit.of(expected, weighed, Weighed::allocated);
-        if (weighed.stream().flatMap(List::stream).allMatch(Weighed::isExact)) {
+        boolean isExact = weighed.stream().flatMap(List::stream).allMatch(Weighed::isExact);
+        if (isExact && most.isDoubtful() && budget.equals(this.budget)) {
             // On a slow machine, the sizes within the budget can be too small to be sure.
-            return most.isDoubtful() && budget.equals(this.budget)
-                    ? conclude(subject, sizes, least, expected, budget.multipliedBy(PATIENCE))
-                    : Optional.of(memory(expected, most, Kind.HELD));
+            return conclude(subject, sizes, least, expected, budget.multipliedBy(PATIENCE));
         }
-        if (most.measured().equals(Optional.of(least))) {
-            return Optional.of(memory(expected, most, Kind.ALLOCATED));
-        }
+        Kind kind = isExact ? Kind.HELD : Kind.ALLOCATED;
+        MeasuredMemory total =
+                isExact || most.measured().equals(Optional.of(least))
+                        ? memory(expected, most, kind)
+                        : lookedAt(subject, weighed, expected, most, left);
+        return Optional.of(total.withExtra(extra(subject.problem(), sizes, weighed, kind, total)));
+    }
+
+    /// Garbage counts as allocated. So Java and Go are only said to need more than expected if the
+    /// total grows like that, too.
+    private static MeasuredMemory extra(
+            Problem problem,
+            List<List<TestCase>> sizes,
+            List<List<Weighed>> weighed,
+            Kind kind,
+            MeasuredMemory total) {
+        Growth space = problem.complexity().space();
+        Growth answer = HeldAnyway.answer(problem.signature(), sizes);
+        Growth expected = space.compareTo(answer) > 0 ? space : answer;
+        GrowthFit fit = HeapFit.ofExtra(expected, weighed);
+        boolean mayBeGarbage =
+                kind == Kind.ALLOCATED
+                        && fit.isSlowerThan(expected)
+                        && !fit.measured().equals(total.measured());
+        boolean needsNoAnswer = fit.measured().isPresent() && !fit.isSlowerThan(space);
+        return memory(needsNoAnswer ? space : expected, mayBeGarbage ? fit.notClear() : fit, kind);
+    }
+
+    /// Compares what is allocated with what is live.
+    ///
+    /// @param left of the budget
+    private MeasuredMemory lookedAt(
+            Subject subject,
+            List<List<Weighed>> weighed,
+            Growth expected,
+            GrowthFit most,
+            Duration left)
+            throws IOException, InterruptedException {
         List<TestCase> large = largest(weighed);
         GrowthFit live = live(subject, large, expected, left);
         boolean certain =
                 live.isSlowerThan(expected)
                         ? live(subject, large, expected, budget).measured().equals(live.measured())
                         : live.measured().isPresent() && live.measured().equals(most.measured());
-        return Optional.of(
-                certain
-                        ? memory(expected, live, Kind.HELD)
-                        : memory(expected, most.notClear(), Kind.ALLOCATED));
+        return certain
+                ? memory(expected, live, Kind.HELD)
+                : memory(expected, most.notClear(), Kind.ALLOCATED);
     }
 
     private HeapWeighing weighing(Subject subject, Duration most)

@@ -81,6 +81,9 @@ public final class SlowGrowthMeter {
                 clear = pass > 0 && fit(expected, least).measured().isPresent();
             }
         }
+        if (failed.isKnown() && !fit(expected, least).measured().equals(Optional.of(expected))) {
+            expected = problem.complexity().acceptedTime();
+        }
         var curve = new Curves(List.of(tail(least)), evidence(expected, stated));
         return Optional.of(Curves.complexity(expected, fit(expected, least), curve.check(stated)));
     }

@@ -42,6 +42,10 @@ public final class BannedCode {
                     + "|\\boperator\\.(?:floordiv|truediv)\\b|__r?(?:floor|true)div__"
                     + "|\\bFraction(?=\\()|\\bbig\\.NewRat\\b|\\.(?:divide|Div|Quo)\\(|\\*\\*\\s*\\(?-1\\b";
 
+    /// Squaring with `** 2` is only a multiplication.
+    private static final String POWERS =
+            "\\b(?:(?:Strict)?Math|math)\\.[pP]ow\\b|(?<=[\\w)] ?)\\*\\*(?!=?\\s*\\d)";
+
     /// A function whose name is computed could be any, and no solution of these problems needs one.
     private static final String CALLS_BY_NAME =
             NAME
@@ -97,6 +101,7 @@ public final class BannedCode {
                                             : ""));
             case LIBRARY_SQUARE_ROOT -> squareRoot();
             case LIBRARY_POWER -> power();
+            case POWER_FUNCTION -> first(POWERS + builtIn("pow"));
             case CHANGING_INPUT -> changedInput();
             case EXTRA_MEMORY ->
                     first(

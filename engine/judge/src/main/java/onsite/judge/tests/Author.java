@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -129,6 +130,21 @@ public final class Author implements AutoCloseable {
     /// The first constraint that an input breaks.
     public synchronized Optional<String> valid(String input) throws IOException, PackageFault {
         return reason(converse("valid\n" + input + "\n"));
+    }
+
+    /// For each valid input, the question that it raises; empty if it's part of the known task.
+    public synchronized List<String> followUps(List<String> inputs)
+            throws IOException, PackageFault {
+        if (reason(converse("has-known\n")).isPresent()) {
+            return Collections.nCopies(inputs.size(), "");
+        }
+        var questions = new ArrayList<String>();
+        String reply = converse("known-each\n" + inputs.size() + "\n" + lines(inputs));
+        for (; reply.equals("test"); reply = line()) {
+            questions.add(line());
+        }
+        expectOk(reply);
+        return questions;
     }
 
     /// Why an answer is wrong.

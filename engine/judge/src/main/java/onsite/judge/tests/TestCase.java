@@ -3,8 +3,24 @@ package onsite.judge.tests;
 /// A test with its answer. Input and expected are canonical JSON.
 ///
 /// @param size n of a test whose family has several sizes, 0 otherwise
-public record TestCase(Kind kind, String name, int size, String input, String expected) {
+/// @param followUp the question that it raises; empty if it's part of the known task
+public record TestCase(
+        Kind kind, String name, int size, String input, String expected, String followUp) {
     private static final String SIZE = " n=";
+
+    /// A test of the known task.
+    public TestCase(Kind kind, String name, int size, String input, String expected) {
+        this(kind, name, size, input, expected, "");
+    }
+
+    TestCase withFollowUp(String question) {
+        return new TestCase(kind, name, size, input, expected, question);
+    }
+
+    /// Whether it counts for the verdict.
+    public boolean isKnown() {
+        return followUp.isEmpty();
+    }
 
     public enum Kind {
         SAMPLE,

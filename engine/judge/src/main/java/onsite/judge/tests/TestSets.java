@@ -78,7 +78,9 @@ public final class TestSets {
                 try {
                     known = read(file);
                 } catch (NoSuchFileException _) {
-                    known = made(problem, file);
+                    known = classified(problem, made(problem));
+                    write(known, file);
+                    deleteOthers(problem, file);
                 }
                 inMemory.put(key, new SoftReference<>(known));
             }
@@ -86,7 +88,7 @@ public final class TestSets {
         }
     }
 
-    /// The tests that submissions in a language have to pass.
+    /// The tests that submissions in a language get, including follow-up tests.
     public List<TestCase> of(Problem problem, Language language)
             throws IOException, InterruptedException, PackageFault {
         List<TestCase> all = of(problem);
@@ -156,7 +158,10 @@ public final class TestSets {
         Map<String, List<TestCase>> families = new LinkedHashMap<>();
         for (TestCase test : tests) {
             if (test.isSized()) {
-                families.computeIfAbsent(test.family(), family -> new ArrayList<>()).add(test);
+                // A shape has its two sizes inside the known task, and two more beyond it.
+                boolean apart = test.kind() == TestCase.Kind.SHAPE && !test.isKnown();
+                String name = test.family() + (apart ? "?" : "");
+                families.computeIfAbsent(name, family -> new ArrayList<>()).add(test);
             }
         }
         return families.values();
@@ -167,11 +172,13 @@ public final class TestSets {
         return reference == null ? null : reference.get();
     }
 
-    private List<TestCase> made(Problem problem, Path file)
+    private List<TestCase> made(Problem problem)
             throws IOException, InterruptedException, PackageFault {
         var unanswered = new ArrayList<>(authors.ask(problem, Author::tests));
-        List<String> answers =
-                reference.answer(problem, unanswered.stream().map(TestCase::input).toList());
+        TinyTests tiny = TinyTests.of(problem, unanswered, authors);
+        var inputs = new ArrayList<>(unanswered.stream().map(TestCase::input).toList());
+        inputs.addAll(tiny.inputs());
+        List<String> answers = reference.answer(problem, inputs);
         var tests = new ArrayList<TestCase>();
         int number = 1;
         for (Example example : problem.examples()) {
@@ -183,7 +190,7 @@ public final class TestSets {
                             example.input(),
                             example.answer()));
         }
-        for (int i = 0; i < answers.size(); i++) {
+        for (int i = 0; i < unanswered.size(); i++) {
             TestCase test = unanswered.get(i);
             if (test.kind() == TestCase.Kind.SHAPE
                     && !test.isSized()
@@ -194,8 +201,19 @@ public final class TestSets {
                     new TestCase(
                             test.kind(), test.name(), test.size(), test.input(), answers.get(i)));
         }
-        write(tests, file);
-        deleteOthers(problem, file);
+        tests.addAll(tiny.kept(answers.subList(unanswered.size(), answers.size())));
+        return tests;
+    }
+
+    /// Marks the tests that go beyond the known task. The examples never do.
+    private List<TestCase> classified(Problem problem, List<TestCase> tests)
+            throws IOException, InterruptedException, PackageFault {
+        List<TestCase> others = tests.subList(problem.examples().size(), tests.size());
+        List<String> inputs = others.stream().map(TestCase::input).toList();
+        List<String> questions = authors.ask(problem, author -> author.followUps(inputs));
+        for (int i = 0; i < others.size(); i++) {
+            others.set(i, others.get(i).withFollowUp(questions.get(i)));
+        }
         return List.copyOf(tests);
     }
 
@@ -233,6 +251,7 @@ public final class TestSets {
                 out.append(Integer.toString(test.size())).append('\n');
                 out.append(test.input()).append('\n');
                 out.append(test.expected()).append('\n');
+                out.append(test.followUp()).append('\n');
             }
         }
         Files.move(
@@ -255,6 +274,7 @@ public final class TestSets {
                                 TestCase.Kind.valueOf(kind),
                                 in.readLine(),
                                 Integer.parseInt(in.readLine()),
+                                in.readLine(),
                                 in.readLine(),
                                 in.readLine()));
             }

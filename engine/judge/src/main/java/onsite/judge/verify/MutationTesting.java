@@ -27,7 +27,7 @@ import onsite.workshop.run.Runner;
 ///
 /// First all mutants meet the small tests in a [MutantTrial], which kills nearly all of them. What
 /// is left is judged like anybody's submission, on all tests in a process of its own: a mutant
-/// survives only if the judge accepts it.
+/// survives only if the judge accepts it, and it passes the follow-up tests, too.
 final class MutationTesting {
     /// Five times what the longest solutions make; a package that asks for more is not read by
     /// people.
@@ -176,6 +176,10 @@ final class MutationTesting {
                             + " could not be judged: "
                             + judgement.failure().map(Judgement.Failure::message).orElse(""));
         }
-        return judgement.verdict();
+        return judgement
+                .followUp()
+                .filter(asked -> asked.failure().filter(it -> !it.test().isEmpty()).isPresent())
+                .map(asked -> asked.slow() ? Verdict.TIME_LIMIT_EXCEEDED : Verdict.WRONG_ANSWER)
+                .orElse(judgement.verdict());
     }
 }

@@ -1,6 +1,7 @@
 package onsite.judge.verify;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -18,9 +19,13 @@ import onsite.exercise.Checker;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
+import onsite.exercise.Progress;
+import onsite.exercise.Scope;
+import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.judge.AcceptedSolutions;
 import onsite.judge.Judge;
+import onsite.judge.KnownSignatures;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.tests.CpuLimits;
 import onsite.judge.tests.PackageFault;
@@ -89,7 +94,9 @@ public final class PackageCheck {
                                         "the brute force and the reference disagree on " + input));
             }
             kinds(cases, faults);
+            followUps(problem, cases, submissions, faults, warnings);
             presence(submissions, faults);
+            faults.addAll(KnownSignatures.missing(problem.directory()));
             for (String word : StatementWords.givingAway(problem)) {
                 warnings.add("statement.md says '" + word + "', which gives the answer away");
             }
@@ -138,7 +145,7 @@ public final class PackageCheck {
         var costs = new EnumMap<Language, SolutionCost>(Language.class);
         List<PackagedSubmission> all = PackagedSubmission.list(problem.directory());
         List<PackagedSubmission> accepted =
-                all.stream().filter(each -> each.expected() == Verdict.ACCEPTED).toList();
+                all.stream().filter(PackagedSubmission::solvesEverything).toList();
         presence(all, faults);
         int testCount = 0;
         try {
@@ -181,6 +188,7 @@ public final class PackageCheck {
                                 costs,
                                 faults)
                         .filter(judgement -> judgement.verdict() == Verdict.ACCEPTED)
+                        .filter(_ -> !submission.expectsFollowUp())
                         .ifPresent(judgement -> accepted.put(submission, judgement));
             }
         }
@@ -198,6 +206,13 @@ public final class PackageCheck {
                         .ifPresent(reason ->
                                 faults.add(
                                         "statement.md: " + test.name() + " is invalid: " + reason));
+                judge.followUp(problem, test.input())
+                        .ifPresent(question ->
+                                faults.add(
+                                        "statement.md: "
+                                                + test.name()
+                                                + " is beyond the known task: "
+                                                + question));
             }
         }
     }
@@ -264,15 +279,70 @@ public final class PackageCheck {
                         TestCase.Kind.EDGE,
                         TestCase.Kind.RANDOM,
                         TestCase.Kind.SCALE)) {
-            if (cases.stream().noneMatch(test -> test.kind() == kind)) {
+            if (cases.stream().noneMatch(test -> test.kind() == kind && test.isKnown())) {
                 faults.add(
                         kind == TestCase.Kind.SAMPLE
                                 ? "statement.md has no example block"
                                 : "Tests.java has no "
                                         + kind.name().toLowerCase(Locale.ROOT)
-                                        + " tests");
+                                        + " tests"
+                                        + (cases.stream().allMatch(TestCase::isKnown)
+                                                ? ""
+                                                : " inside the known task"));
             }
         }
+    }
+
+    private static void followUps(
+            Problem problem,
+            List<TestCase> cases,
+            List<PackagedSubmission> submissions,
+            List<String> faults,
+            List<String> warnings) {
+        List<String> questions =
+                cases.stream().filter(test -> !test.isKnown()).map(TestCase::followUp).toList();
+        if (questions.isEmpty()
+                && problem.complexity().usual().isEmpty()
+                && problem.limits().followUpBans().isEmpty()) {
+            return;
+        }
+        questions.stream()
+                .filter(text -> !text.endsWith("?"))
+                .findFirst()
+                .ifPresent(text ->
+                        faults.add("Tests.java: known must ask a question, not '" + text + "'"));
+        if (problem.statement().lines().noneMatch("## Follow-up"::equals)) {
+            faults.add("statement.md must end with a section ## Follow-up");
+        }
+        if (submissions.stream().noneMatch(PackagedSubmission::expectsFollowUp)) {
+            warnings.add("submissions/follow_up is empty: show what earns a follow-up");
+        }
+    }
+
+    /// What is wrong with the follow-up that an accepted program got, or didn't get.
+    private Optional<String> followUpFault(
+            Problem problem, PackagedSubmission packaged, Judgement judgement)
+            throws IOException, InterruptedException {
+        Optional<Judgement.FollowUp> followUp = judgement.followUp();
+        if (packaged.solvesEverything()) {
+            return followUp.map(asked ->
+                    " got a follow-up, so it belongs in follow_up: "
+                            + asked.question()
+                            + asked.failure().map(PackageCheck::cause).orElse(""));
+        }
+        if (!packaged.expectsFollowUp() || followUp.isPresent()) {
+            return Optional.empty();
+        }
+        Submission code = AcceptedSolutions.read(problem, packaged); // its growth may earn one
+        return judge.judge(problem, code, new Scope.All(), Progress.NONE).followUp().isPresent()
+                ? Optional.empty()
+                : Optional.of(" was accepted without a follow-up");
+    }
+
+    private static String cause(Judgement.Failure failure) {
+        return ": "
+                + (failure.test().isEmpty() ? "" : "test '" + failure.test() + "', ")
+                + failure.message();
     }
 
     private static void presence(List<PackagedSubmission> submissions, List<String> faults) {
@@ -280,8 +350,7 @@ public final class PackageCheck {
         int wrong = 0;
         int slow = 0;
         for (PackagedSubmission submission : submissions) {
-            if (submission.expected() == Verdict.ACCEPTED
-                    && !AcceptedSolutions.isBruteForce(submission)) {
+            if (submission.solvesEverything() && !AcceptedSolutions.isBruteForce(submission)) {
                 accepted.add(submission.language());
             }
             wrong += submission.expected() == Verdict.WRONG_ANSWER ? 1 : 0;
@@ -325,7 +394,12 @@ public final class PackageCheck {
                 known.isPresent()
                         ? known.get()
                         : judge.verdict(problem, AcceptedSolutions.read(problem, packaged));
+        Path file = problem.directory().relativize(packaged.file());
         if (judgement.verdict() == Verdict.ACCEPTED) {
+            followUpFault(problem, packaged, judgement)
+                    .ifPresent(fault -> faults.add(file + fault));
+        }
+        if (judgement.verdict() == Verdict.ACCEPTED && !packaged.expectsFollowUp()) {
             costs.merge(
                     packaged.language(),
                     cost(problem, judgement),
@@ -333,20 +407,13 @@ public final class PackageCheck {
         }
         if (judgement.verdict() != packaged.expected()) {
             faults.add(
-                    problem.directory().relativize(packaged.file())
+                    file
                             + " earned "
                             + judgement.verdict().label()
+                            + (judgement.followUp().isPresent() ? " with a follow-up" : "")
                             + ", its folder says "
                             + packaged.expected().label()
-                            + judgement
-                                    .failure()
-                                    .map(f ->
-                                            ": "
-                                                    + (f.test().isEmpty()
-                                                            ? ""
-                                                            : "test '" + f.test() + "', ")
-                                                    + f.message())
-                                    .orElse(""));
+                            + judgement.failure().map(PackageCheck::cause).orElse(""));
         }
         return Optional.of(judgement);
     }
@@ -376,7 +443,7 @@ public final class PackageCheck {
                                 problem,
                                 AcceptedSolutions.read(problem, submission),
                                 problem.limits().cpuMax());
-                if (found.verdict() == Verdict.ACCEPTED) {
+                if (found.verdict() == Verdict.ACCEPTED && found.followUp().isEmpty()) {
                     limits.remember(problem, language, slowestMicros(found));
                     judged.put(submission, found);
                 }

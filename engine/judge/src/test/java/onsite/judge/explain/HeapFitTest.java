@@ -17,7 +17,7 @@ class HeapFitTest {
         var weighed = new ArrayList<Weighed>();
         for (int n = 500; n <= 8_000; n *= 2) {
             var test = new TestCase(TestCase.Kind.SCALE, "family n=" + n, n, "", "");
-            weighed.add(new Weighed(test, bytes.applyAsLong(n), bytes.applyAsLong(n)));
+            weighed.add(new Weighed(test, bytes.applyAsLong(n), bytes.applyAsLong(n), 8L * n));
         }
         return weighed;
     }
@@ -30,6 +30,28 @@ class HeapFitTest {
     void whatIsExpectedIsNamed() {
         assertThat(named(Growth.LINEAR, n -> 16 * n + 800)).contains(Growth.LINEAR);
         assertThat(named(Growth.QUADRATIC, n -> 8 * n * n)).contains(Growth.QUADRATIC);
+    }
+
+    /// @param bytes beside the input
+    private static Optional<Growth> extra(Growth expected, LongUnaryOperator bytes) {
+        return HeapFit.ofExtra(expected, List.of(weighed(n -> 8 * n + bytes.applyAsLong(n))))
+                .measured();
+    }
+
+    @Test
+    void theInputIsNoExtraMemory() {
+        assertThat(extra(Growth.CONSTANT, n -> 0)).contains(Growth.CONSTANT);
+        assertThat(extra(Growth.LINEAR, n -> 1_024)).contains(Growth.CONSTANT);
+    }
+
+    @Test
+    void aCopyOfTheInputIsExtraMemory() {
+        assertThat(extra(Growth.CONSTANT, n -> 4 * n + 16)).contains(Growth.LINEAR);
+    }
+
+    @Test
+    void aBitForEachElementIsNotConstant() {
+        assertThat(extra(Growth.LINEAR, n -> n / 8)).isNotEqualTo(Optional.of(Growth.CONSTANT));
     }
 
     @Test

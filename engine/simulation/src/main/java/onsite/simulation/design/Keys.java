@@ -32,8 +32,10 @@ record Keys(Map<String, YamlValue> values) {
 
     /// @param read throws an `IllegalArgumentException` whose message says what to write instead
     <T> Optional<T> read(String key, Function<String, T> read) {
-        return at(key).flatMap(
-                        value -> value.text().flatMap(text -> value.built(() -> read.apply(text))));
+        return at(key).flatMap(value ->
+                value.text()
+                        .map(text -> text.replaceAll("\\p{Zs}", " ").strip())
+                        .flatMap(text -> value.built(() -> read.apply(text))));
     }
 
     <T> T read(String key, T usual, Function<String, T> read) {
@@ -45,15 +47,12 @@ record Keys(Map<String, YamlValue> values) {
                 key,
                 usual,
                 text ->
-                        switch (text) {
-                            case "true" -> true;
-                            case "false" -> false;
-                            default ->
-                                    throw new IllegalArgumentException(
-                                            key
-                                                    + " must be true or false, not "
-                                                    + Wording.quoted(text));
-                        });
+                        YamlValue.truthOf(text)
+                                .orElseThrow(() ->
+                                        new IllegalArgumentException(
+                                                key
+                                                        + " must be true or false, not "
+                                                        + Wording.quoted(text))));
     }
 
     int whole(String key, int usual, int least, int most) {

@@ -1,6 +1,8 @@
 package onsite.simulation.design;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +14,11 @@ import onsite.catalog.text.Wording;
 final class Units {
     private static final Pattern NUMBER =
             Pattern.compile("([0-9][0-9_,]*(?:\\.[0-9]+)?|\\.[0-9]+)([kKmM]?)");
+    private static final Pattern DOT_OR_THOUSANDS = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
+    private static final Pattern THOUSANDS =
+            Pattern.compile("[1-9][0-9]{0,2}(?:(?:[ '’][0-9]{3}){1,4}|(?:\\.[0-9]{3}){2,4})");
+    private static final Pattern DECIMAL_COMMA =
+            Pattern.compile("0,[0-9]+|[0-9]+,(?:[0-9]{1,2}|[0-9]{4,})");
     private static final Pattern WITH_UNIT =
             Pattern.compile("([0-9][0-9_,]*(?:\\.[0-9]+)?|\\.[0-9]+)\\s*([^0-9\\s].*)?");
     private static final Map<String, Double> SECONDS =
@@ -20,7 +27,9 @@ final class Units {
                     Map.entry("us", 1e-6),
                     Map.entry("µs", 1e-6),
                     Map.entry("ms", 1e-3),
+                    Map.entry("μs", 1e-6),
                     Map.entry("s", 1.0),
+                    Map.entry("sec", 1.0),
                     Map.entry("m", 60.0),
                     Map.entry("min", 60.0),
                     Map.entry("h", 3600.0),
@@ -67,7 +76,7 @@ final class Units {
             throw new IllegalArgumentException(
                     Wording.quoted(text) + " isn't a rate: write one such as 900/s or 60/m");
         }
-        double rate = number(text.substring(0, slash).strip()) / factor;
+        double rate = amount(text.substring(0, slash).strip()) / factor;
         if (rate <= 0) {
             throw new IllegalArgumentException(text + " sends nothing: write a rate above 0");
         }
@@ -96,17 +105,34 @@ final class Units {
     }
 
     static double dollars(String text) {
-        return number(text.startsWith("$") ? text.substring(1) : text);
+        return amount(text.startsWith("$") ? text.substring(1) : text);
     }
 
     static int whole(String text, int least, int most) {
-        double number = number(text);
+        double number = amount(text);
         if (number != Math.rint(number) || number < least || number > most) {
             throw new IllegalArgumentException(
                     "%s isn't possible here: write a whole number from %,d to %,d"
                             .formatted(Wording.shortened(text), least, most));
         }
         return (int) number;
+    }
+
+    /// A number that may well be in the thousands, where `1.000` can mean two things.
+    private static double amount(String text) {
+        if (DOT_OR_THOUSANDS.matcher(text).matches()) {
+            String thousands = text.replace(".", "");
+            String decimal = new BigDecimal(text).stripTrailingZeros().toPlainString();
+            throw new IllegalArgumentException(
+                    "Does %s mean %s or %s? Write %s or %s"
+                            .formatted(
+                                    text,
+                                    text.replace('.', ','),
+                                    decimal,
+                                    thousands,
+                                    decimal.equals(text) ? text + "0" : decimal));
+        }
+        return number(THOUSANDS.matcher(text).matches() ? text.replaceAll("[^0-9]", "") : text);
     }
 
     static double number(String text) {
@@ -121,12 +147,19 @@ final class Units {
                     case "m", "M" -> 1e6;
                     default -> 1;
                 };
-        return Double.parseDouble(parts.group(1).replaceAll("[_,]", "")) * factor;
+        String digits = parts.group(1);
+        String comma = DECIMAL_COMMA.matcher(digits).matches() ? "." : "";
+        return Double.parseDouble(digits.replace("_", "").replace(",", comma)) * factor;
     }
 
     /// Such as `exponential 10ms`; a time alone is constant.
     static Distribution distribution(String text) {
-        List<String> words = List.of(text.strip().split("\\s+"));
+        List<String> words =
+                List.of(
+                        text.strip()
+                                .toLowerCase(Locale.ROOT)
+                                .replaceAll("(?<=[0-9]) +(?=\\p{L})", "")
+                                .split("\\s+"));
         String example =
                 switch (words.getFirst()) {
                     case "constant", "exponential" -> words.getFirst() + " 10ms";

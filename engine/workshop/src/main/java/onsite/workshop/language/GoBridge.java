@@ -146,12 +146,6 @@ final class GoBridge {
         }
     }
 
-    /// Reads the arguments, and times the call.
-    private void readAndCall(Signature.Method method) {
-        read("a", method.parameters(), callees.function(method), "1");
-        timed(method, arguments("a", method.parameters().size(), "0"));
-    }
-
     private void timed(Signature.Method method, String arguments) {
         line("t.Start()");
         line((method.result() == Type.Nothing.VOID ? "" : "result := ") + call(method, arguments));
@@ -160,7 +154,8 @@ final class GoBridge {
 
     /// Passes on what the first method of a round trip returns.
     private void first(Signature.Method method, Signature.Method back) {
-        readAndCall(method);
+        read("a", method.parameters(), callees.function(method), "1");
+        timed(method, arguments("a", method.parameters().size(), "0"));
         line(
                 isRaw(back)
                         ? "t.Out = []byte(string(result))"
@@ -193,9 +188,17 @@ final class GoBridge {
         if (function.answer() instanceof Signature.Answer.Copy) {
             line("onsite" + function.answerType() + ".RememberGiven()");
         }
-        readAndCall(method);
+        read("a", method.parameters(), callees.function(method), "1");
+        if (function.answer() instanceof Signature.Answer.NodeOf(String tree)) {
+            for (int i = 0; i < method.parameters().size(); i++) {
+                line(
+                        "a%1$s[0] = onsiteTreeNode.InTree(a%2$s[0], a%1$s[0])"
+                                .formatted(i, function.position(tree)));
+            }
+        }
+        timed(method, arguments("a", method.parameters().size(), "0"));
         switch (function.answer()) {
-            case Signature.Answer.Returned _ -> writeResult(method);
+            case Signature.Answer.Returned _, Signature.Answer.NodeOf _ -> writeResult(method);
             case Signature.Answer.RoundTrip _ ->
                     throw new IllegalArgumentException("two processes answer a round trip");
             case Signature.Answer.Copy(String name) -> writeBoth(function, name);

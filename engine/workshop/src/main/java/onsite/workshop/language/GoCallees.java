@@ -18,7 +18,8 @@ final class GoCallees {
 
     /// A function, or a method of any type.
     Optional<Function> function(Signature.Method asked) {
-        return named(asked, each -> each.receiver().isEmpty())
+        return method(Names.ADAPTER, asked)
+                .or(() -> named(asked, each -> each.receiver().isEmpty()))
                 .or(() -> named(asked, each -> !each.receiver().isEmpty()));
     }
 
@@ -40,6 +41,9 @@ final class GoCallees {
     }
 
     Optional<String> type(Signature.ClassOf asked) {
+        if (declared.types().contains(asked.name())) {
+            return Optional.of(asked.name());
+        }
         return declared.types().stream()
                 .filter(name ->
                         Names.alike(name, asked.name())

@@ -13,15 +13,24 @@ final class GoForms {
     private static final Map<Type.Scalar, Map<String, String>> SCALARS =
             Map.of(
                     Type.Scalar.INT,
-                            Map.of("int", "Int", "int64", "IntAsInt64", "uint32", "Uint32"),
-                    Type.Scalar.LONG, Map.of("int", "LongAsInt", "int64", "Int64"),
+                            Map.of(
+                                    "int", "Int",
+                                    "int32", "Int32",
+                                    "int64", "IntAsInt64",
+                                    "uint32", "Uint32"),
+                    Type.Scalar.LONG,
+                            Map.of(
+                                    "int", "LongAsInt",
+                                    "int32", "LongAsInt32",
+                                    "int64", "Int64",
+                                    "uint32", "LongAsUint32"),
                     Type.Scalar.DOUBLE, Map.of("float64", "Float64"),
                     Type.Scalar.BOOLEAN, Map.of("bool", "Bool"),
                     Type.Scalar.STRING, Map.of("string", "String", "[]byte", "Bytes"));
 
     private GoForms() {}
 
-    /// Whether the declared type can hold every value of the type.
+    /// Whether the declared type can stand in for the type. A test fails if its value doesn't fit.
     static boolean fits(Type type, String declared) {
         return codec("Read", type, declared).isPresent();
     }

@@ -3,6 +3,7 @@ package onsite.workshop.language;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 import onsite.harness.BareCode;
 
 /// Completes the head of a Go file: adds a missing package clause and missing imports from the
-/// standard library, and marks unused imports as used. Line numbers don't change.
+/// standard library and [GoGods], and marks unused imports as used. Line numbers don't change.
 final class GoHead {
     private static final Pattern PACKAGE = Pattern.compile("\\s*+package\\s++\\w+");
     private static final Pattern IMPORT =
@@ -72,8 +73,9 @@ final class GoHead {
             imported.put(name(path), path);
         }
         imported.forEach((name, path) -> {
-            if (MEMBERS.containsKey(path) && Character.isLetter(name.charAt(0))) {
-                added.append(";var _=").append(name).append('.').append(MEMBERS.get(path));
+            String member = GoGods.has(path) ? GoGods.MEMBER : MEMBERS.get(path);
+            if (member != null && Character.isLetter(name.charAt(0))) {
+                added.append(";var _=").append(name).append('.').append(member);
             }
         });
         if (hasPackage) {
@@ -94,16 +96,20 @@ final class GoHead {
         Set<String> used = new TreeSet<>();
         Matcher use = USE.matcher(bare).region(from, bare.length());
         while (use.find()) {
-            if (PATHS.containsKey(use.group(1))) {
+            if (PATHS.containsKey(use.group(1)) || GoGods.NAMES.contains(use.group(1))) {
                 used.add(use.group(1));
             }
         }
         used.removeIf(name -> imported.containsKey(name) || declared.names(name));
-        return used.stream().map(PATHS::get).toList();
+        return used.stream()
+                .map(name ->
+                        Optional.ofNullable(PATHS.get(name)).or(() -> GoGods.pathOf(name, bare)))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /// The last part of a path that isn't a version, as in `math/rand/v2`.
-    private static String name(String path) {
+    static String name(String path) {
         String unversioned = path.replaceFirst("/v\\d+$", "");
         return unversioned.substring(unversioned.lastIndexOf('/') + 1);
     }

@@ -4,18 +4,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import onsite.exercise.Judgement;
 import onsite.exercise.Judgement.CompilerMessage;
 
 /// What the Go compiler said of a submission. Messages about the judge's own files, which call what
-/// the signature asks for, are replaced by one that says what the submission lacks.
+/// the signature asks for, are replaced by one that says what the submission lacks. A missing
+/// library hides all other messages, because it causes most of them.
 final class GoMessages {
+    private static final Pattern NOT_FOUND =
+            Pattern.compile("could not import (\\S+) \\((?:open |file not found|can't find)");
+
     private GoMessages() {}
 
     /// @param misfits a sentence with the changes that the signature requires
     static List<CompilerMessage> of(
             ConfinedCompiler.Outcome outcome, Supplier<Optional<String>> misfits) {
         var messages = new ArrayList<>(CompilerLines.of(outcome));
+        List<CompilerMessage> missing =
+                messages.stream().flatMap(message -> missingLibrary(message).stream()).toList();
+        if (!missing.isEmpty()) {
+            return missing;
+        }
         List<String> ofJudge =
                 messages.stream()
                         .filter(GoMessages::isOfJudge)
@@ -31,6 +42,20 @@ final class GoMessages {
             }
         }
         return messages.stream().distinct().toList();
+    }
+
+    private static Optional<CompilerMessage> missingLibrary(CompilerMessage message) {
+        Matcher path = NOT_FOUND.matcher(message.message());
+        if (!path.lookingAt()) {
+            return Optional.empty();
+        }
+        String sentence =
+                "the library %s is missing: Onsite has the common packages of Go's standard"
+                                .formatted(path.group(1))
+                        + " library, and emirpasic/gods (its v2 needs Go 1.21)";
+        return Optional.of(
+                new CompilerMessage(
+                        message.file(), message.line(), message.column(), true, sentence));
     }
 
     private static boolean isOfJudge(CompilerMessage message) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,8 @@ import onsite.workshop.sandbox.Confinement.Mount;
 import onsite.workshop.sandbox.ShellQuoting;
 
 /// The Go compiler and linker with everything that they need compiled beforehand: the part of the
-/// standard library that submissions may import, and the harness.
+/// standard library that submissions may import, and the harness. A package of [GoGods] is compiled
+/// when the first submission imports it.
 ///
 /// The compiler and the linker are called directly. `go build` would decide again, for every
 /// submission, that the standard library is up to date, and wants a cache that it can write to. No
@@ -112,11 +114,17 @@ final class GoToolchain implements AutoCloseable {
     /// Compiles and links a program of `package main`.
     ///
     /// @param sources by name, with other files that the program reads
-    ConfinedCompiler.Call call(Map<String, String> sources) throws IOException {
+    ConfinedCompiler.Call call(Map<String, String> sources)
+            throws IOException, InterruptedException {
+        var importcfg = new StringBuilder(importcfg());
+        for (String path : GoGods.neededBy(sources, release)) {
+            Path archive = compiledGods(path, importcfg.toString());
+            importcfg.append("packagefile %s=%s\n".formatted(path, archive));
+        }
         String script =
                 "printf %%s %s > out/importcfg && %s %s -trimpath \"$PWD\" -lang %s -importcfg out/importcfg -p main -complete -pack -c 2 -o out/main.a %s 1>&2 && %s -s -w -buildmode=exe -importcfg out/importcfg -o out/program out/main.a 1>&2"
                         .formatted(
-                                ShellQuoting.quote(importcfg()),
+                                ShellQuoting.quote(importcfg.toString()),
                                 ShellQuoting.quote(tool("compile")),
                                 NO_DEBUGGER,
                                 release.languageVersion(),
@@ -150,6 +158,37 @@ final class GoToolchain implements AutoCloseable {
                                         "=", "=" + Matcher.quoteReplacement(folder + "/"))
                                 + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /// @param importcfg lists everything that the package imports
+    /// @return the package's archive
+    private Path compiledGods(String path, String importcfg)
+            throws IOException, InterruptedException {
+        Path home = folder.resolve(GoGods.VERSION).resolve(path.replace('/', '_'));
+        Path archive = home.resolve("package.a");
+        CacheFile.makeOnce(
+                archive,
+                () -> {
+                    var sources = new ArrayList<Path>();
+                    for (var file : GoGods.files(path).entrySet()) {
+                        sources.add(
+                                Files.writeString(home.resolve(file.getKey()), file.getValue()));
+                    }
+                    Path imports = Files.writeString(home.resolve("importcfg"), importcfg);
+                    compilePackage(path, imports, sources, archive);
+                });
+        return archive;
+    }
+
+    private void compilePackage(String path, Path importcfg, List<Path> sources, Path archive)
+            throws IOException, InterruptedException {
+        Path unfinished = archive.resolveSibling("unfinished.a");
+        var command = new ArrayList<>(List.of(tool("compile"), NO_DEBUGGER, "-p", path, "-pack"));
+        command.addAll(List.of("-trimpath", folder.toString(), "-lang", release.languageVersion()));
+        command.addAll(List.of("-importcfg", importcfg.toString(), "-o", unfinished.toString()));
+        sources.forEach(source -> command.add(source.toString()));
+        run(command);
+        Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private String tool(String name) throws IOException {
@@ -188,7 +227,7 @@ final class GoToolchain implements AutoCloseable {
             Files.copy(
                     Path.of(line.substring(equals + 1)),
                     packages.resolve(archive),
-                    java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+                    StandardCopyOption.REPLACE_EXISTING);
             lines.add(name + "=std/" + archive);
         }
         Path importcfg =
@@ -197,22 +236,7 @@ final class GoToolchain implements AutoCloseable {
                         lines.stream().map(line -> "packagefile " + line).toList());
         Path source =
                 Files.writeString(folder.resolve("harness.go"), GoBridge.resource("harness.go"));
-        run(
-                List.of(
-                        tool("compile"),
-                        NO_DEBUGGER,
-                        "-p",
-                        "onsite/harness",
-                        "-pack",
-                        "-trimpath",
-                        folder.toString(),
-                        "-lang",
-                        release.languageVersion(),
-                        "-importcfg",
-                        importcfg.toString(),
-                        "-o",
-                        "harness.a",
-                        source.toString()));
+        compilePackage("onsite/harness", importcfg, List.of(source), folder.resolve("harness.a"));
         lines.add("onsite/harness=harness.a");
         CacheFile.write(
                 folder.resolve(PACKAGES),
@@ -234,7 +258,7 @@ final class GoToolchain implements AutoCloseable {
     private String run(List<String> command) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().putAll(environment());
-        Path errors = folder.resolve("errors");
+        Path errors = Files.createTempFile(folder, "errors", "");
         builder.redirectError(errors.toFile());
         Process process = builder.start();
         running = Optional.of(process);

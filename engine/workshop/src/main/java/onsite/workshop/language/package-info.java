@@ -4,7 +4,7 @@
 /// and `harness.py` add the usual imports.
 ///
 /// `imported` in `harness.py` decides which libraries a submission in Python can import beside the
-/// standard ones.
+/// standard ones. `GoGods` does that for Go, and `UsualPair` for Java.
 ///
 /// To add a language:
 ///

@@ -75,7 +75,7 @@ public final class Conversation implements AutoCloseable {
         return exchange(frames);
     }
 
-    /// Runs a test to measure its memory. The answer is `[allocated,live]`, in bytes.
+    /// Runs a test to measure its memory. The answer is `[allocated,live,input]`, in bytes.
     ///
     /// @param looks how often to measure the live heap
     /// @return empty if the process ended

@@ -3,6 +3,7 @@ package onsite.workshop.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import onsite.workshop.sandbox.Exit;
 
 /// What happened in one run.
@@ -22,6 +23,8 @@ public record RunLog(
         long cpuMicrosOfUnanswered,
         long memoryBytesMax,
         Duration elapsed) {
+    /// On a crowded machine, a busy program gets only this fraction of a processor.
+    private static final int BUSY_PART = 5;
 
     public RunLog {
         outcomes = List.copyOf(outcomes);
@@ -76,6 +79,25 @@ public record RunLog(
     /// Whether a signal ended it that we did not send, nor the kernel for its memory.
     boolean endedFromOutside() {
         return ending == Ending.DIED && exit.killed() && !exit.outOfMemory();
+    }
+
+    /// Whether it reached the wall-clock limit by computing answers, not by waiting in one test.
+    public boolean wasBusyTooLong() {
+        long micros = outcomes.stream().mapToLong(Outcome::cpuMicros).sum();
+        return ending == Ending.WALL && BUSY_PART * micros > elapsed.toNanos() / 1_000;
+    }
+
+    /// This complete run and another one, as if one process had made both.
+    public RunLog followedBy(RunLog next) {
+        return new RunLog(
+                Stream.concat(outcomes.stream(), next.outcomes.stream()).toList(),
+                Stream.concat(printed.stream(), next.printed.stream().skip(1)).toList(),
+                next.unloadable,
+                next.ending,
+                next.exit,
+                next.cpuMicrosOfUnanswered,
+                Math.max(memoryBytesMax, next.memoryBytesMax),
+                elapsed.plus(next.elapsed));
     }
 
     /// Whether a test was begun, answered or not.

@@ -30,7 +30,12 @@ type Test struct {
 }
 
 // Start begins to count the CPU time of the call, or goes on with it.
-func (t *Test) Start() { t.runs, t.from = true, cpuTime() }
+func (t *Test) Start() {
+	if t.heap != nil {
+		t.heap.start()
+	}
+	t.runs, t.from = true, cpuTime()
+}
 
 // Stop ends it.
 func (t *Test) Stop() {
@@ -149,7 +154,7 @@ func startSecond() *process {
 	return &process{questions[1], lines{channel: answers[0], buffer: make([]byte, 1<<16)}}
 }
 
-// failure is what went wrong in the second process.
+// failure ends a test with this answer: what went wrong in the second process, or with the input.
 type failure struct {
 	kind    string
 	payload []byte
@@ -313,8 +318,8 @@ func attempt(t *Test, run func(t *Test)) (kind string, payload []byte) {
 		if thrown == nil {
 			return
 		}
-		if elsewhere, ok := thrown.(failure); ok {
-			kind, payload = elsewhere.kind, elsewhere.payload
+		if failed, ok := thrown.(failure); ok {
+			kind, payload = failed.kind, failed.payload
 			return
 		}
 		t.Stop()
@@ -325,9 +330,10 @@ func attempt(t *Test, run func(t *Test)) (kind string, payload []byte) {
 }
 
 // scale weighs what a test needs of the heap, its input included, between two bounds: what is allocated in all, and the
-// most that a garbage collection found to be live.
+// most that a garbage collection found to be live. It also counts what is allocated before the call, for the input.
 type scale struct {
 	before    uint64
+	input     uint64
 	allocated uint64
 	base      uint64
 	live      uint64
@@ -358,7 +364,7 @@ func weigh(test []byte, looks bool, run func(t *Test)) (string, []byte) {
 	if kind != "ok" {
 		return kind, payload
 	}
-	return kind, []byte("[" + strconv.FormatUint(s.allocated, 10) + "," + strconv.FormatUint(s.live, 10) + "]")
+	return kind, writeInts(nil, []int{int(s.allocated), int(s.live), int(s.input)})
 }
 
 func (s *scale) attempt(test []byte, run func(t *Test)) (string, []byte) {
@@ -367,6 +373,12 @@ func (s *scale) attempt(test []byte, run func(t *Test)) (string, []byte) {
 	s.over = false
 	s.before = stats.TotalAlloc
 	return attempt(&Test{In: &Reader{test}, heap: s}, run)
+}
+
+func (s *scale) start() {
+	var stats runtime.MemStats
+	runtime.ReadMemStats(&stats)
+	s.input = stats.TotalAlloc - s.before
 }
 
 func (s *scale) stop() {
@@ -514,6 +526,26 @@ func ReadLongAsInt(r *Reader, count int) []int {
 	return converted(ReadInt64(r, count), func(value int64) int { return int(value) })
 }
 
+// ReadInt32 reads ints for a submission that expects int32.
+func ReadInt32(r *Reader, count int) []int32 { return readBits[int32](r, count) }
+
+// ReadLongAsInt32 reads longs for a submission that expects int32.
+func ReadLongAsInt32(r *Reader, count int) []int32 { return narrowed[int32](r, count, "an int32") }
+
+// ReadLongAsUint32 reads longs for a submission that expects uint32.
+func ReadLongAsUint32(r *Reader, count int) []uint32 { return narrowed[uint32](r, count, "a uint32") }
+
+// narrowed reads longs, and fails the test if one doesn't fit.
+func narrowed[T int32 | uint32](r *Reader, count int, name string) []T {
+	return converted(ReadInt64(r, count), func(value int64) T {
+		if int64(T(value)) != value {
+			message := "the input " + strconv.FormatInt(value, 10) + " doesn't fit in " + name + ": use int64"
+			panic(failure{"wrong", []byte(message)})
+		}
+		return T(value)
+	})
+}
+
 // ReadFloat64 reads doubles.
 func ReadFloat64(r *Reader, count int) []float64 { return readBits[float64](r, count) }
 
@@ -569,6 +601,15 @@ func WriteIntAsInt64(out []byte, value int64) []byte { return WriteInt64(out, va
 
 // WriteLongAsInt appends a long that the submission returns as int.
 func WriteLongAsInt(out []byte, value int) []byte { return WriteInt(out, value) }
+
+// WriteInt32 appends an int that the submission returns as int32.
+func WriteInt32(out []byte, value int32) []byte { return WriteInt64(out, int64(value)) }
+
+// WriteLongAsInt32 appends a long that the submission returns as int32.
+func WriteLongAsInt32(out []byte, value int32) []byte { return WriteInt64(out, int64(value)) }
+
+// WriteLongAsUint32 appends a long that the submission returns as uint32.
+func WriteLongAsUint32(out []byte, value uint32) []byte { return WriteInt64(out, int64(value)) }
 
 // WriteUint32 appends the int with these 32 bits.
 func WriteUint32(out []byte, value uint32) []byte {
@@ -670,6 +711,24 @@ func (n *Nodes[N]) Read(r *Reader, count int) []*N {
 		}
 	}
 	return firsts
+}
+
+// InTree returns the tree's node with the value of node, or node itself if it has none.
+func (n *Nodes[N]) InTree(root, node *N) *N {
+	for waiting := []*N{root}; node != nil && len(waiting) > 0; {
+		next := waiting[len(waiting)-1]
+		waiting = waiting[:len(waiting)-1]
+		if next == nil {
+			continue
+		}
+		if *n.Value(next) == *n.Value(node) {
+			return next
+		}
+		for _, field := range n.Links {
+			waiting = append(waiting, *field(next))
+		}
+	}
+	return node
 }
 
 // Write appends the table of all nodes that can be reached.

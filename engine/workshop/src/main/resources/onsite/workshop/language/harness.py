@@ -48,13 +48,15 @@ USUAL = {
     " isfinite isinf isnan isqrt lcm log log10 log1p log2 modf nan perm pi prod radians sin sqrt tan trunc",
     "operator": "add and_ attrgetter eq floordiv ge getitem gt itemgetter le lt methodcaller mul ne neg not_ or_ sub truediv"
     " xor",
-    "random": "choice choices randint randrange sample shuffle uniform",
+    "random": "choice choices getrandbits randint randrange sample shuffle uniform",
     "sortedcontainers": "SortedDict SortedKeyList SortedList SortedSet",
-    "string": "ascii_letters ascii_lowercase ascii_uppercase",
+    "statistics": "fmean mean median multimode",
+    "string": "ascii_letters ascii_lowercase ascii_uppercase digits hexdigits punctuation",
+    "sys": "maxsize setrecursionlimit",
     "typing": "Any Callable DefaultDict Deque Dict FrozenSet Generator Generic Hashable Iterable Iterator List Mapping"
     " MutableMapping NamedTuple NoReturn Optional Sequence Set Text Tuple Type TypeVar Union",
 }
-MODULES = {*USUAL, "abc", "datetime", "decimal", "fractions", "re", "statistics", "sys", "threading", "time"}
+MODULES = {*USUAL, "abc", "datetime", "decimal", "fractions", "io", "json", "re", "threading", "time"}
 MODULE_OF = {name: module for module, names in USUAL.items() for name in names.split()}
 
 
@@ -85,6 +87,7 @@ def imported(name):
         for each in (SortedKeyList, SortedSet, SortedDict):
             setattr(module, each.__name__, each)
         module.SortedList = SortedKeyList
+        sys.modules.update({f"{name}.{part}": module for part in ("sorteddict", "sortedlist", "sortedset")})
         return module
 
 
@@ -594,6 +597,14 @@ class Test:
                 node.val, node.neighbors = value, [numbered[link] for link in itertools.islice(links, count)]
         return numbered[0]
 
+    def arguments(self, method, place):
+        """The arguments of a function. For `node of root`, the others become that tree's nodes with their values."""
+        arguments = next(method.arguments(self, 1))
+        if not str(place).startswith("node of "):
+            return arguments
+        tree = self.given[[name for name, _ in method.parameters].index(place.removeprefix("node of "))]
+        return [node and next((each for each in tree if each.val == node.val), node) for node in arguments]
+
     def life(self, constructor, methods):
         """The arguments of a class's constructor, then the method and the arguments of each call."""
         first = [self.value(kind) for _, kind in constructor]
@@ -964,6 +975,9 @@ class Session:
                 "message": getattr(error, "msg", None) or str(error),
             }))
             return None
+        except ModuleNotFoundError as error:
+            self.send("compile", 0, json.dumps({**json.loads(self.described(error)), "type": ""}))
+            return None
         except BaseException as error:
             flush()
             self.send("load", 0, self.described(error))
@@ -977,7 +991,7 @@ class Session:
     def call(self, found, method, place, body):
         with Building(body):
             test = Test(body)
-            arguments = next(method.arguments(test, 1))
+            arguments = test.arguments(method, place)
         before = time.thread_time_ns()
         try:
             result = self.called(found, method, place, arguments)
@@ -999,7 +1013,7 @@ class Session:
     def answer(method, place, arguments, result, test):
         if isinstance(place, Method):
             return encode_result(place.result, result)
-        if place == "return":
+        if place == "return" or place.startswith("node of "):
             return encode_result(method.result, result)
         given = {id(node) for nodes in test.given for node in nodes} if place.startswith("copy of ") else None
         name = place.removeprefix("copy of ").removesuffix("[:return]")
@@ -1038,14 +1052,21 @@ class Session:
         self.send("ok", nanos, dumped(results))
 
     def weigh(self, weighed, found, body):
-        """What a test needs of the heap, its input included: the most that is held at a time, to the byte."""
+        """What a test needs of the heap, its input included: the most that is held at a time, to the byte.
+
+        The answer has that number as both bounds, and then the input's share.
+        """
         import tracemalloc
 
         self.weighing = True
         if not tracemalloc.is_tracing():
             tracemalloc.start()
+        # Garbage that is freed during the call would hide what the call needs. A full collection would also empty the
+        # free lists, and refilling them would distort small sizes.
+        gc.collect(1)
         before, _ = tracemalloc.get_traced_memory()
         run = weighed(found, body)
+        with_input, _ = tracemalloc.get_traced_memory()
         tracemalloc.reset_peak()
         try:
             run()
@@ -1054,11 +1075,11 @@ class Session:
             return
         _, most = tracemalloc.get_traced_memory()
         flush()
-        self.send("ok", 0, f"[{most - before},{most - before}]")
+        self.send("ok", 0, f"[{most - before},{most - before},{max(0, with_input - before)}]")
 
     @staticmethod
     def prepared(found, method, place, body):
-        arguments = next(method.arguments(Test(body), 1))
+        arguments = Test(body).arguments(method, place)
         return lambda: Session.called(found, method, place, arguments)
 
     @staticmethod
@@ -1109,6 +1130,8 @@ class Session:
             message = ""
         if isinstance(error, SystemExit):
             message = "the submission called exit()"
+        if isinstance(error, ModuleNotFoundError) and error.name:
+            message = f"the library {error.name} is missing: Onsite has Python's standard library and sortedcontainers"
         kind = type(error).__name__
         if isinstance(error, SystemError) and "without" in message and "exception" in message:
             kind = "MemoryError"  # Python 3.11 raises this if there is no memory for a call's frame

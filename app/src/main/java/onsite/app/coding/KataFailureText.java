@@ -1,0 +1,103 @@
+package onsite.app.coding;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import onsite.app.terminal.Paint;
+import onsite.app.terminal.Terminal;
+import onsite.app.text.Text;
+import onsite.explorer.Interleaving;
+import onsite.explorer.Interleaving.Account;
+
+/// A failed threading kata for the terminal: what happened and what should have, the broken
+/// promise, the calls of the test, and the steps of the threads.
+final class KataFailureText {
+    private static final int LABEL = 12;
+    private static final int CODE_LINES_MAX = 8;
+    private static final int THREADS_MAX = 8;
+    private static final int STEPS_MAX = 100;
+
+    private final Paint paint;
+    private final List<String> lines = new ArrayList<>();
+
+    private KataFailureText(Paint paint) {
+        this.paint = paint;
+    }
+
+    /// @param bug its name, such as `Deadlock`
+    static List<String> lines(String bug, Interleaving order, Account account, Paint paint) {
+        var text = new KataFailureText(paint);
+        String sentences = (bug + ". " + account.happened() + " " + account.should()).strip();
+        Text.wrapped(sentences, Terminal.WIDTH - 2).forEach(line -> text.lines.add("  " + line));
+        text.lines.add("");
+        text.add("Promise", account.promise(), Integer.MAX_VALUE);
+        text.add("Test", order.about(), Integer.MAX_VALUE);
+        text.add("Setup", account.setup(), 2 * CODE_LINES_MAX);
+        text.add("Calls", calls(order, account), 4 * CODE_LINES_MAX);
+        text.add("Steps", steps(order), STEPS_MAX);
+        return text.lines;
+    }
+
+    /// A step that repeats is shown once, and so are the reads of a loop that spins.
+    private static String steps(Interleaving order) {
+        var steps = new ArrayList<String>();
+        var reads = new HashSet<String>();
+        for (String step : order.text().lines().toList()) {
+            if (!step.contains(": reads ")) {
+                reads.clear();
+            }
+            if (reads.add(step) && (steps.isEmpty() || !steps.getLast().equals(step))) {
+                steps.add(step.replaceFirst(": locks$", ": takes the lock"));
+            }
+        }
+        return String.join("\n", steps);
+    }
+
+    /// Threads that make the same calls share a line.
+    private static String calls(Interleaving order, Account account) {
+        var threads = new LinkedHashMap<String, List<String>>();
+        for (Interleaving.Actor thread : order.threads()) {
+            // The steps of a thread that runs alone are its calls.
+            if (!thread.calls().contains(account.setup())) {
+                threads.computeIfAbsent(String.join("; ", thread.calls()), _ -> new ArrayList<>())
+                        .add(thread.name());
+            }
+        }
+        var lines = new ArrayList<String>();
+        threads.forEach((calls, names) ->
+                lines.add(
+                        (names.size() > THREADS_MAX
+                                        ? names.getFirst() + " to " + names.getLast()
+                                        : String.join(", ", names))
+                                + ": "
+                                + calls));
+        if (!account.afterwards().isEmpty()) {
+            lines.add("Afterwards: " + String.join("; ", account.afterwards()));
+        }
+        return String.join("\n", lines);
+    }
+
+    /// Leaves out a part of a text that's too long, and all of one that's empty. Most of the end
+    /// stays, because that's where a test fails.
+    private void add(String label, String value, int linesMax) {
+        var all = new ArrayList<String>();
+        for (String line : value.lines().toList()) {
+            String indent =
+                    " ".repeat(Math.min(LABEL, line.length() - line.stripLeading().length()));
+            Text.wrapped(line.strip(), Terminal.WIDTH - LABEL - indent.length())
+                    .forEach(part -> all.add(indent + part));
+        }
+        if (all.size() > linesMax) {
+            List<String> middle = all.subList(linesMax / 5, all.size() - linesMax * 4 / 5 + 1);
+            String gap = paint.faint("… " + middle.size() + " more lines");
+            middle.clear();
+            middle.add(gap);
+        }
+        String margin = paint.faint("  " + Text.padded(label, LABEL - 2));
+        for (String line : all) {
+            lines.add(margin + line);
+            margin = " ".repeat(LABEL);
+        }
+    }
+}

@@ -1,0 +1,1 @@
+-- Applications have a new stage, "saved". An older Onsite can't read it, so the version goes up, and it refuses the database.

@@ -1,0 +1,15 @@
+# Wrong: stores nums instead of a copy, so later swaps change every stored permutation.
+class Solution:
+    def permute(self, nums: list[int]) -> list[list[int]]:
+        permutations: list[list[int]] = []
+
+        def fill(position: int) -> None:
+            if position == len(nums):
+                permutations.append(nums)
+            for i in range(position, len(nums)):
+                nums[position], nums[i] = nums[i], nums[position]
+                fill(position + 1)
+                nums[position], nums[i] = nums[i], nums[position]
+
+        fill(0)
+        return permutations

@@ -1,0 +1,11 @@
+name: Implement Trie (Prefix Tree)
+difficulty: medium
+category: trees-and-graphs
+topics: [trie, trees, strings, design]
+aliases: [LeetCode 208, insert search startswith, dictionary tree]
+class: Trie
+constructor: ""
+methods: ["insert(word: string)", "search(word: string) -> boolean", "startsWith(prefix: string) -> boolean"]
+checker: exact
+complexity: {time: n, space: n, n: characters in all calls}
+limits: {python_skips: 0}

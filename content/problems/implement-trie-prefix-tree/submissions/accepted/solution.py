@@ -1,0 +1,32 @@
+class Node:
+    def __init__(self) -> None:
+        self.children: dict[str, Node] = {}
+        self.is_word = False
+
+
+class Trie:
+    def __init__(self) -> None:
+        self._root = Node()
+
+    def insert(self, word: str) -> None:
+        node = self._root
+        for letter in word:
+            if letter not in node.children:
+                node.children[letter] = Node()
+            node = node.children[letter]
+        node.is_word = True
+
+    def search(self, word: str) -> bool:
+        node = self._find(word)
+        return node is not None and node.is_word
+
+    def starts_with(self, prefix: str) -> bool:
+        return self._find(prefix) is not None
+
+    def _find(self, prefix: str) -> Node | None:
+        node = self._root
+        for letter in prefix:
+            if letter not in node.children:
+                return None
+            node = node.children[letter]
+        return node

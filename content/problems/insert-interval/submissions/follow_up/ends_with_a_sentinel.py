@@ -1,0 +1,14 @@
+# Appends a window behind minute 100,000, so that the new one is never the last.
+class Solution:
+    def insert_interval(self, windows: list[list[int]], added: list[int]) -> list[list[int]]:
+        result = []
+        start, end = added
+        for window in windows + [[100_001, 100_001]]:
+            if window[1] < start:
+                result.append(window)
+            elif window[0] > end:
+                result.append([start, end])
+                start, end = window
+            else:
+                start, end = min(start, window[0]), max(end, window[1])
+        return result

@@ -1,0 +1,16 @@
+// Wrong: the square of the middle overflows an int.
+class Solution {
+    int mySqrt(int x) {
+        int low = 0;
+        int high = x;
+        while (low < high) {
+            int mid = high - (high - low) / 2;
+            if (mid * mid <= x) {
+                low = mid;
+            } else {
+                high = mid - 1;
+            }
+        }
+        return low;
+    }
+}

@@ -1,0 +1,11 @@
+# Wrong: searches up to half of the value, which is too low for 1.
+class Solution:
+    def mySqrt(self, x: int) -> int:
+        low, high = 0, x // 2
+        while low < high:
+            mid = (low + high + 1) // 2
+            if mid * mid <= x:
+                low = mid
+            else:
+                high = mid - 1
+        return low

@@ -1,0 +1,10 @@
+name: Lowest Common Ancestor of a Binary Tree
+difficulty: medium
+category: trees-and-graphs
+topics: [trees, depth-first-search, recursion]
+aliases: [LeetCode 236, lca, dfs, postorder]
+signature: "lowestCommonAncestor(root: TreeNode, p: TreeNode, q: TreeNode) -> TreeNode"
+answer: node of root
+checker: any-valid
+complexity: {time: n, space: n, n: nodes}
+limits: {python_skips: 0}

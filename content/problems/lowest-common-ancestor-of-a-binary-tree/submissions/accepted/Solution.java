@@ -1,0 +1,14 @@
+class Solution {
+    /// Returns p or q if the subtree contains only one of them, and null if it contains neither.
+    TreeNode lowestCommonAncestor(TreeNode root, TreeNode p, TreeNode q) {
+        if (root == null || root == p || root == q) {
+            return root;
+        }
+        TreeNode fromLeft = lowestCommonAncestor(root.left, p, q);
+        TreeNode fromRight = lowestCommonAncestor(root.right, p, q);
+        if (fromLeft == null) {
+            return fromRight;
+        }
+        return fromRight == null ? fromLeft : root;
+    }
+}

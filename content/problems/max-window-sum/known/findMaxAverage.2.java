@@ -1,0 +1,5 @@
+class ForOnsite {
+    long maxWindowSum(int[] values, int k) {
+        return Math.round(new Solution().findMaxAverage(values, k) * k);
+    }
+}

@@ -1,0 +1,9 @@
+name: N-Queens
+difficulty: hard
+category: recursion-and-backtracking
+topics: [recursion, backtracking, matrix]
+aliases: [LeetCode 51, solve n queens, eight queens, 8 queens, chessboard]
+signature: "solveNQueens(n: int) -> list<list<string>>"
+checker: unordered
+complexity: {time: 2^n, space: 2^n, n: rows}
+limits: {python_skips: 0}

@@ -1,0 +1,12 @@
+# Wrong: abs(row - column) gives two different diagonals the same number.
+class Solution:
+    def solve_n_queens(self, n: int) -> list[list[str]]:
+        boards: list[list[int]] = [[]]
+        for row in range(n):
+            boards = [
+                [*board, column]
+                for board in boards
+                for column in range(n)
+                if all(c != column and r + c != row + column and abs(r - c) != abs(row - column) for r, c in enumerate(board))
+            ]
+        return [["." * c + "Q" + "." * (n - c - 1) for c in board] for board in boards]

@@ -1,0 +1,14 @@
+// Wrong: the smallest int stays negative, so the loop never runs.
+class Solution {
+    double myPow(double x, int n) {
+        double base = n < 0 ? 1 / x : x;
+        double result = 1;
+        for (int exponent = Math.abs(n); exponent > 0; exponent /= 2) {
+            if (exponent % 2 == 1) {
+                result *= base;
+            }
+            base *= base;
+        }
+        return result;
+    }
+}

@@ -1,0 +1,10 @@
+name: Sort Colors
+difficulty: medium
+category: sorting-and-searching
+topics: [arrays, two-pointers, sorting]
+aliases: [LeetCode 75, dutch national flag, dnf, sort 0s 1s and 2s, counting sort]
+signature: "sortColors(nums: int[]) -> void"
+answer: nums
+checker: exact
+complexity: {time: n, space: "1", n: numbers}
+limits: {python_skips: 0, followUpWithout: [library-sort, extra-memory]}

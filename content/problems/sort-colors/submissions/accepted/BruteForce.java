@@ -1,0 +1,7 @@
+import java.util.Arrays;
+
+class Solution {
+    void sortColors(int[] nums) {
+        Arrays.sort(nums);
+    }
+}

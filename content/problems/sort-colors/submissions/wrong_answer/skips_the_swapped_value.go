@@ -1,0 +1,15 @@
+package solution
+
+// Wrong: moves on after a swap with the back, without checking the value that it got.
+func sortColors(nums []int) {
+	low, high := 0, len(nums)
+	for next := 0; next < high; next++ {
+		if nums[next] == 0 {
+			nums[low], nums[next] = nums[next], nums[low]
+			low++
+		} else if nums[next] == 2 {
+			high--
+			nums[next], nums[high] = nums[high], nums[next]
+		}
+	}
+}

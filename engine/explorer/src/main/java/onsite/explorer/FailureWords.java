@@ -1,0 +1,170 @@
+package onsite.explorer;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import onsite.catalog.text.Wording;
+import onsite.explorer.KataResult.Step;
+import onsite.explorer.KataResult.Stuck;
+
+/// A failure in words, for all languages. The explorers say what happened; this adds the evidence,
+/// what should have happened, and which promise that breaks.
+///
+/// @param name of the bug, such as `Deadlock`
+/// @param should empty if `happened` says it already, as in "returns 1 instead of 2"
+/// @param promise empty if the kata names none
+/// @param steps up to the failure
+record FailureWords(String name, String happened, String should, String promise, List<Step> steps) {
+    private static final List<String> ORDINALS =
+            List.of("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth");
+    private static final int EARLIER_MAX = 4;
+    private static final Pattern CALLBACK = Pattern.compile("->|lambda|func\\(");
+    private static final Pattern PRINTED_CALL = Pattern.compile("print\\(([\\w.]+)\\(.*");
+    private static final Pattern HELPER = Pattern.compile("(pause|print|interrupt)\\(.*");
+
+    /// @param facts the fields of an explorer's other lines, by their first one: `printed` and
+    ///   `expected` have words; `blamed` has a thread, the index of its call, and the results that
+    ///   the call could have had; `earlier` has thread, index and result of each call before it
+    static FailureWords of(
+            Kata.Program program,
+            String bug,
+            String sentence,
+            Map<String, List<String>> facts,
+            List<Step> steps,
+            List<Stuck> stuck) {
+        List<String> printed = facts.get("printed");
+        if (printed != null) {
+            List<String> expected = facts.getOrDefault("expected", List.of());
+            var output = new WrongOutput(program, printed, expected, steps);
+            return new FailureWords(
+                    bug,
+                    output.happened(),
+                    output.should(),
+                    program.promises().broken(bug, output.symptom()).orElse(""),
+                    output.steps());
+        }
+        Optional<Call> blamed =
+                Optional.ofNullable(facts.get("blamed")).map(fact -> Call.of(program, fact));
+        String happened = blamed.map(call -> call.numberedIn(sentence)).orElse(sentence);
+        String name = bug;
+        String symptom = sentence;
+        if (!stuck.isEmpty()) {
+            var waiting = new Waiting(steps, stuck);
+            name = bug.equals("Endless wait") && waiting.missesSignal() ? "Lost wake-up" : bug;
+            happened += waiting.evidence(name);
+            symptom += blamed.map(call -> " " + call.text()).orElse("");
+        }
+        if (program.prints().isEmpty()) {
+            boolean crashes = bug.equals("Exception") || bug.equals("Panic");
+            happened += earlier(program, facts.getOrDefault("earlier", List.of()), crashes);
+        }
+        return new FailureWords(
+                name,
+                happened,
+                should(bug, sentence, blamed),
+                program.promises().broken(bug, symptom).orElse(""),
+                steps);
+    }
+
+    /// The last calls that returned, which decide what's right for the next one.
+    ///
+    /// @param onlyResults whether to leave out calls that return nothing
+    private static String earlier(Kata.Program program, List<String> fields, boolean onlyResults) {
+        var calls = new ArrayList<String>();
+        for (int i = 0; i + 2 < fields.size(); i += 3) {
+            Call call = Call.of(program, fields.subList(i, i + 3));
+            if (!HELPER.matcher(call.text()).matches()
+                    && !(onlyResults && call.value().isEmpty())) {
+                calls.add(call.name() + " returned" + call.value());
+            }
+        }
+        List<String> last = calls.subList(Math.max(0, calls.size() - EARLIER_MAX), calls.size());
+        return calls.isEmpty() ? "" : " Earlier, " + Wording.all(last) + ".";
+    }
+
+    private static String should(String bug, String sentence, Optional<Call> blamed) {
+        if (sentence.contains(" instead of ") || sentence.contains(" should ")) {
+            return "";
+        }
+        return switch (bug) {
+            case "Data race" -> "One of them should finish before the other starts.";
+            case "Goroutine leak" -> "It should end once nobody needs it.";
+            case "Missing await" -> "The method should await it before it returns.";
+            case "Blocked event loop" -> "It should use await to wait, so that the others can run.";
+            case "Broken rule" -> "That should never happen.";
+            case "Exception", "Panic" ->
+                    sentence.contains("takes up memory")
+                            ? "It should be gone."
+                            : "The call shouldn't fail.";
+            default ->
+                    blamed.map(call ->
+                                    call.results.isEmpty()
+                                            ? "Every call should return, but "
+                                                    + call.name()
+                                                    + " never does."
+                                            : call.name() + " should return" + call.value() + ".")
+                            .orElse("Every thread should be able to finish.");
+        };
+    }
+
+    /// A call of the program.
+    ///
+    /// @param calls all those of its thread
+    private record Call(String thread, List<String> calls, int index, List<String> results) {
+        static Call of(Kata.Program program, List<String> fact) {
+            return new Call(
+                    fact.getFirst(),
+                    program.inOrder().getOrDefault(fact.getFirst(), List.of()),
+                    Integer.parseInt(fact.get(1)),
+                    fact.subList(2, fact.size()));
+        }
+
+        String text() {
+            return calls.get(index);
+        }
+
+        private String owner() {
+            return thread.equals(Kata.Program.AFTERWARDS) ? "" : thread + "'s ";
+        }
+
+        private static String withoutCallback(String call) {
+            int open = call.indexOf('(');
+            if (open <= 0 || !CALLBACK.matcher(call).find()) {
+                return call;
+            }
+            Matcher printed = PRINTED_CALL.matcher(call);
+            return (printed.matches() ? printed.group(1) : call.substring(0, open)) + "(…)";
+        }
+
+        /// Such as `T's second queue.take()`.
+        String name() {
+            List<String> names = calls.stream().map(Call::withoutCallback).toList();
+            String call = names.get(index);
+            if (Collections.frequency(names, call) == 1) {
+                return owner() + call;
+            }
+            int before = Collections.frequency(names.subList(0, index), call);
+            String ordinal = before < ORDINALS.size() ? ORDINALS.get(before) : before + 1 + "th";
+            return (owner().isEmpty() ? "the " : owner()) + ordinal + " " + call;
+        }
+
+        String numberedIn(String sentence) {
+            String bare = owner() + text();
+            return sentence.startsWith(bare)
+                    ? (name().startsWith("the ") ? "Afterward, " : "")
+                            + name()
+                            + sentence.substring(bare.length())
+                    : sentence;
+        }
+
+        /// Its result after a space; empty unless it has exactly one.
+        String value() {
+            String value = results.size() == 1 ? results.getFirst() : "";
+            return value.isEmpty() || value.equals("None") ? "" : " " + value;
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package onsite.explorer.inside;
+
+import java.util.Set;
+
+/// Tells the explorer's own exceptions from those that the submission causes.
+final class OwnFault {
+    /// Classes that never handle a value of the submission, so it can't make them throw.
+    private static final Set<String> SCHEDULER =
+            Set.of(Search.class.getName(), Progress.class.getName(), Clock.class.getName());
+
+    private OwnFault() {}
+
+    static boolean is(Throwable thrown) {
+        // The compiler accepted the code, so only our rewriting can have broken it.
+        if (thrown instanceof VerifyError
+                || thrown instanceof ClassFormatError
+                || thrown instanceof IncompatibleClassChangeError
+                || thrown instanceof BootstrapMethodError) {
+            return true;
+        }
+        for (StackTraceElement frame : thrown.getStackTrace()) {
+            if (frame.getModuleName() == null) {
+                return thrown instanceof RuntimeException
+                        && SCHEDULER.contains(frame.getClassName());
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,277 @@
+package onsite.explorer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import onsite.catalog.Diagnostics;
+import onsite.catalog.file.Folder;
+import onsite.exercise.Language;
+import onsite.exercise.Progress;
+import onsite.exercise.Slug;
+import onsite.explorer.KataResult.Place;
+import onsite.explorer.KataResult.Step;
+import onsite.explorer.KataResult.Stuck;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FailureWordsTest {
+    private static final Map<Slug, Kata> KATAS = Katas.read(Fixture.content()).katas();
+    private static final Place LINE = new Place("Queue.java", 7, "");
+
+    private static Kata kata(String slug, Language language) {
+        return Objects.requireNonNull(KATAS.get(new Slug(slug))).in(language).orElseThrow();
+    }
+
+    /// @param printed such as `T1:a,T2:b`
+    private static FailureWords ofOutput(
+            String slug, int program, String printed, String expected) {
+        List<String[]> words = Stream.of(printed.split(",")).map(each -> each.split(":")).toList();
+        return FailureWords.of(
+                kata(slug, Language.JAVA).programs().get(program),
+                "Wrong output",
+                "",
+                Map.of(
+                        "printed", words.stream().map(each -> each[1]).toList(),
+                        "expected", List.of(expected.split(","))),
+                words.stream().map(each -> step(each[0], "prints " + each[1])).toList(),
+                List.of());
+    }
+
+    private static Step step(String thread, String what) {
+        return new Step(thread, LINE, what, Optional.empty());
+    }
+
+    private static FailureWords ofWaiting(String... steps) {
+        return FailureWords.of(
+                kata("bounded-queue", Language.JAVA).programs().get(1),
+                "Endless wait",
+                "C waits forever.",
+                Map.of("blamed", List.of("C", "1", "B")),
+                Stream.of(steps).map(what -> step("C", what)).toList(),
+                List.of(new Stuck("C", LINE, "wait", Optional.empty())));
+    }
+
+    @Test
+    void everyProgramIsTiedToAPromiseOfItsStatement() {
+        assertThat(Katas.read(Fixture.content()).diagnostics()).isEmpty();
+        for (Kata kata : KATAS.values()) {
+            assertThat(KataCheck.promiseMistakes(kata)).as(kata.name()).isEmpty();
+            assertThat(kata.programs()).allMatch(program -> program.promises().isComplete());
+        }
+    }
+
+    @Test
+    void aPromiseThatTheStatementDoesntMakeIsAMistake(@TempDir Path root) throws IOException {
+        Path folder = root.resolve("hit-counter");
+        Files.createDirectories(folder.resolve("correct"));
+        for (String name : List.of("kata.yaml", "statement.md", "correct/reference.java")) {
+            String text = Files.readString(Fixture.katas().resolve("hit-counter").resolve(name));
+            Files.writeString(folder.resolve(name), text.replace("**Count:**", "**Total:**"));
+        }
+        var diagnostics = new Diagnostics();
+
+        Kata kata = KataReader.read(folder, diagnostics).orElseThrow();
+
+        assertThat(diagnostics.all().toString()).contains("doesn't promise \"Count\"");
+        assertThat(KataCheck.promiseMistakes(kata))
+                .anyMatch(mistake -> mistake.contains("can fail without naming a promise"))
+                .anyMatch(mistake -> mistake.startsWith("no program checks \"Total: "));
+    }
+
+    @Test
+    void wrongOutputNamesTheThreadAndEndsTheSteps() {
+        FailureWords words = ofOutput("barrier", 0, "B:B1,B:B2,A:A1,A:A2", "A1,B1,A2,B2,A3,B3");
+
+        assertThat(words.happened())
+                .isEqualTo(
+                        "B prints \"B1\" (B arrives at the barrier). Then B prints \"B2\" (B passes"
+                                + " the first round).");
+        assertThat(words.should())
+                .isEqualTo(
+                        "Expected at that point: \"A1\" (A arrives at the barrier). A prints that"
+                                + " only later.");
+        assertThat(words.promise()).startsWith("Synchronization: ");
+        assertThat(words.steps()).hasSize(3);
+    }
+
+    @Test
+    void aMissingRepetitionIsCalledAnother() {
+        assertThat(ofOutput("topic", 1, "T:got 1", "got 1,got 1").should())
+                .startsWith("Expected at that point: another \"got 1\"");
+    }
+
+    @Test
+    void aRetryThatThrowsBlamesTheCallAndThePromiseAboutFailures() {
+        FailureWords words =
+                FailureWords.of(
+                        kata("single-flight", Language.JAVA).programs().get(2),
+                        "Exception",
+                        "T3's print(flight.get(\"key\", () -> \"B\")) throws IllegalStateException.",
+                        Map.of("blamed", List.of("T3", "1")),
+                        List.of(),
+                        List.of());
+
+        assertThat(words.happened()).isEqualTo("T3's flight.get(…) throws IllegalStateException.");
+        assertThat(words.promise()).startsWith("Failures: ");
+    }
+
+    @Test
+    void eitherPhilosopherMayEatFirst() {
+        FailureWords words =
+                ofOutput(
+                        "dining-philosophers",
+                        0,
+                        "P1:1 starts,P0:0 starts,P0:0 ends,P1:1 ends",
+                        "0 starts,0 ends,1 starts,1 ends");
+
+        assertThat(words.happened()).contains("Then P0 prints \"0 starts\"");
+        assertThat(words.should()).startsWith("Expected at that point: \"1 ends\"");
+    }
+
+    @Test
+    void overtakingIsUnfairButOnlyOncomingCarsAreUnsafe() {
+        assertThat(ofOutput("narrow-bridge", 1, "W2:W2,W1:W1,E:E", "W1,E,W2").promise())
+                .startsWith("Fairness: ");
+        assertThat(ofOutput("narrow-bridge", 1, "E:E,W1:W1,W2:W2", "W1,E,W2").promise())
+                .startsWith("Safety: ");
+    }
+
+    @Test
+    void aSymptomThatFitsSeveralPromisesQuotesThemAll() {
+        FailureWords words =
+                ofOutput(
+                        "call-with-deadline",
+                        0,
+                        "T2:Optional[fast],T3:stopped,T1:Optional[slow]",
+                        "Optional[fast],stopped,Optional.empty");
+
+        assertThat(words.promise())
+                .startsWith("At least one of these:\nCancellation: ")
+                .contains("\nDeadline: ");
+    }
+
+    @Test
+    void outputThatEndsEarlyBreaksAnotherPromise() {
+        FailureWords words = ofOutput("ping-pong", 0, "A:ping,B:pong", "ping,pong,ping,pong");
+
+        assertThat(words.happened())
+                .isEqualTo("The output so far is \"ping, pong\". Then the threads finish.");
+        assertThat(words.should()).isEqualTo("Expected at that point: \"ping\".");
+        assertThat(words.promise()).startsWith("Progress: ");
+    }
+
+    @Test
+    void aCallThatWaitsForeverIsNamedWithItsResult() {
+        FailureWords words = ofWaiting("waits");
+
+        assertThat(words.name()).isEqualTo("Lost wake-up");
+        assertThat(words.should()).isEqualTo("C's second queue.take() should return B.");
+        assertThat(words.promise()).startsWith("Progress: ");
+    }
+
+    @Test
+    void noWakeUpIsLostIfTheThreadWokeUpOrSimplyBlocks() {
+        FailureWords woken = ofWaiting("waits", "wakes up", "waits");
+
+        assertThat(woken.name()).isEqualTo("Endless wait");
+        assertThat(woken.happened()).endsWith("C woke up, but went back to waiting.");
+        assertThat(ofWaiting("waits to send to slots").name()).isEqualTo("Endless wait");
+    }
+
+    @Test
+    void aCrashBreaksTheCommentOfItsMethod() {
+        assertThat(
+                        kata("striped-map", Language.GO)
+                                .programs()
+                                .getFirst()
+                                .promises()
+                                .broken("Panic", "T2's numbers.Put(-1, \"B\") panics."))
+                .contains("put: Adds the value, or replaces the old one.");
+    }
+
+    @Test
+    @Tag("slow")
+    void aResultThatContradictsAnotherShowsBoth() throws Exception {
+        assertThat(judged("sliding-window", Language.JAVA, "broken/check-then-act.java"))
+                .contains("T1's limit.tryCall() returns true instead of false.")
+                .contains("Earlier, T2's limit.tryCall() returned true.", "\"Limit: ");
+    }
+
+    @Test
+    @Tag("slow")
+    void aJobThatAnotherConsumerTookIsNoRightResult() throws Exception {
+        assertThat(judged("job-queue", Language.PYTHON, "python/broken/if-instead-of-while.py"))
+                .startsWith("Early return. C1's queue.take() returns None, but it should wait.")
+                .contains("C2's queue.take() returned 'A'", "take: Waits while there is none.");
+    }
+
+    @Test
+    @Tag("slow")
+    void stepsShowNoInternalsOfLocks() throws Exception {
+        assertThat(judged("expiring-cache", Language.JAVA, "broken/does-not-look-again.java"))
+                .contains("calls writeLock().lock()")
+                .doesNotContain("@");
+    }
+
+    private static String judged(String slug, Language language, String file) throws Exception {
+        return judged(
+                kata(slug, language),
+                Files.readString(Fixture.katas().resolve(slug).resolve(file)));
+    }
+
+    @Test
+    @Tag("slow")
+    void anOverflowShowsTheExpectedValue() throws Exception {
+        Kata kata = kata("running-average", Language.JAVA);
+        String source = kata.reference().replace("long sum", "int sum");
+
+        assertThat(judged(kata, source))
+                .contains("get returns 20843.2", "Expected at that point: \"3597002.4979")
+                .contains("Returns the average of all response times");
+    }
+
+    @Test
+    @Tag("slow")
+    void anErrorInOurProgramIsNoVerdict() throws Exception {
+        Kata counter = kata("hit-counter", Language.PYTHON);
+        var faulty =
+                new Kata.Program(
+                        "It uses a name that doesn't exist.",
+                        "counter = HitCounter()",
+                        Map.of("T", List.of("print(i)")),
+                        List.of(),
+                        Optional.of("1"),
+                        Kata.Depth.LARGE,
+                        Promises.NONE,
+                        Glossary.NONE);
+        var folder = Folder.open(Fixture.katas().resolve("hit-counter/python"));
+        Kata kata = counter.translated(Language.PYTHON, List.of(faulty), folder);
+
+        assertThat(judged(kata, kata.reference()))
+                .startsWith("Undecided.")
+                .contains("The bug is in Onsite", "NameError");
+    }
+
+    @Test
+    @Tag("slow")
+    void aMisspelledNameInTheSubmissionIsItsOwnFault() throws Exception {
+        Kata kata = kata("hit-counter", Language.PYTHON);
+
+        assertThat(judged(kata, kata.reference().replace("return self.", "return slef.")))
+                .startsWith("Exception.")
+                .contains("NameError");
+    }
+
+    private static String judged(Kata kata, String source) throws Exception {
+        return KataText.of(
+                KataJudge.judge(Fixture.place(), kata, Map.of(kata.file(), source), Progress.NONE));
+    }
+}

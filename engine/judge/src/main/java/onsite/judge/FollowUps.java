@@ -1,0 +1,218 @@
+package onsite.judge;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import onsite.exercise.Growth;
+import onsite.exercise.Judgement.FollowUp;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.Problem;
+import onsite.exercise.Signature;
+import onsite.exercise.Verdict;
+import onsite.judge.Explanations.Judged;
+import onsite.judge.check.AnswerChecker;
+import onsite.judge.tests.CpuLimits;
+import onsite.judge.tests.PackageFault;
+import onsite.judge.tests.TestCase;
+import onsite.workshop.run.RunLog;
+import onsite.workshop.run.Runner;
+
+/// Finds what an interviewer would ask next about accepted code: an input beyond the known task
+/// that breaks it, or else a ban that it breaks, or else a better time complexity.
+///
+/// Follow-up tests run in a process of their own, so nothing that happens there can change the
+/// verdict. The first failure ends that run.
+final class FollowUps {
+    /// For the runtime's own threads, on top of the CPU limit.
+    private static final Duration GRACE = Duration.ofMillis(250);
+
+    /// A fraction of the CPU limit. Below that, a time is too noisy to extrapolate.
+    private static final int LIMIT_PART = 5;
+
+    /// How far an extrapolated time has to exceed the limit.
+    private static final double MARGIN = 2;
+
+    /// How much caches and garbage collection usually add from one size to the next.
+    private static final double SLOWDOWN_MAX = 1.4;
+
+    private final Runner runner;
+    private final AnswerChecker checker;
+    private final CpuLimits cpuLimits;
+    private final Explanations explanations;
+    private final Bans bans;
+
+    FollowUps(
+            Runner runner,
+            AnswerChecker checker,
+            CpuLimits cpuLimits,
+            Explanations explanations,
+            Bans bans) {
+        this.runner = runner;
+        this.checker = checker;
+        this.cpuLimits = cpuLimits;
+        this.explanations = explanations;
+        this.bans = bans;
+    }
+
+    /// @param passed the known tests, and the follow-up tests if the code passed all of them
+    /// @param broken the run of the follow-up tests, if one failed
+    /// @param growth on the follow-up tests, if that had to be measured
+    record Asked(
+            Judged passed,
+            Optional<Judged> broken,
+            Optional<MeasuredComplexity> growth,
+            Optional<FollowUp> ban) {
+        static Asked nothing(Judged judged) {
+            return new Asked(judged, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        /// The run of the follow-up tests, if one took too long.
+        Optional<Judged> slow() {
+            return broken.filter(run -> run.conclusion().verdict() == Verdict.TIME_LIMIT_EXCEEDED);
+        }
+    }
+
+    /// @param known an accepted run on the tests of the known task
+    /// @param tests beyond the known task
+    Asked ask(Judged known, List<TestCase> tests, Duration cpuLimit)
+            throws IOException, InterruptedException, PackageFault {
+        if (tests.isEmpty()) {
+            return new Asked(known, Optional.empty(), Optional.empty(), bans.followUp(known));
+        }
+        List<TestCase> smallFirst =
+                tests.stream().sorted(Comparator.comparing(TestCase::isSized)).toList();
+        Judged run = run(known, smallFirst, cpuLimit);
+        if (run.conclusion().verdict() == Verdict.TIME_LIMIT_EXCEEDED) {
+            Duration measured = cpuLimits.of(known.problem(), known.submission().language());
+            if (measured.compareTo(cpuLimit) > 0) { // it wasn't measured before
+                run = run(known, smallFirst, measured);
+            }
+        }
+        Optional<MeasuredComplexity> growth =
+                new QuadraticTime(explanations).reject(run, known.problem().complexity().time());
+        if (run.conclusion().verdict() != Verdict.ACCEPTED) {
+            return new Asked(known, Optional.of(run), growth, Optional.empty());
+        }
+        Judged all = known.followedBy(run);
+        return new Asked(all, Optional.empty(), Optional.empty(), bans.followUp(all));
+    }
+
+    private Judged run(Judged known, List<TestCase> tests, Duration cpuLimit)
+            throws IOException, InterruptedException, PackageFault {
+        Problem problem = known.problem();
+        var conclusion = new Conclusion(problem, known.submission().language(), checker, cpuLimit);
+        RunLog log =
+                runner.run(
+                        known.program(),
+                        known.repetition().limits(),
+                        cpuLimit.plus(GRACE),
+                        tests.stream().map(TestCase::input).toList(),
+                        (i, outcome) ->
+                                !conclusion.isFailure(tests.get(i), outcome)
+                                        && !isHopeless(problem, tests, i, outcome, cpuLimit));
+        conclusion.take(tests, log);
+        List<RunLog.Outcome> outcomes = log.outcomes();
+        for (int i = 0; i < outcomes.size() && conclusion.verdict() == Verdict.ACCEPTED; i++) {
+            if (isHopeless(problem, tests, i, outcomes.get(i), cpuLimit)) {
+                conclusion.tooSlow(i, tests.get(i), "at that rate, larger inputs take too long");
+                conclusion.failed().add(tests.get(i)); // its growth is still to be explained
+            }
+        }
+        return new Judged(
+                problem,
+                known.submission(),
+                known.program(),
+                tests,
+                log,
+                conclusion,
+                known.repetition());
+    }
+
+    /// Whether the largest test of the family would time out even if the time grew as it should
+    /// from here on. Nobody has to wait for that.
+    private static boolean isHopeless(
+            Problem problem, List<TestCase> tests, int i, RunLog.Outcome outcome, Duration limit) {
+        TestCase test = tests.get(i);
+        long limitMicros = limit.toNanos() / 1_000;
+        if (!test.isSized() || outcome.cpuMicros() < limitMicros / LIMIT_PART) {
+            return false;
+        }
+        int largest =
+                tests.stream()
+                        .filter(other -> other.family().equals(test.family()))
+                        .mapToInt(TestCase::size)
+                        .max()
+                        .orElseThrow();
+        return outcome.cpuMicros() * factor(problem, test.size(), largest) > MARGIN * limitMicros;
+    }
+
+    /// How much longer our solution takes at the second size.
+    private static double factor(Problem problem, int from, int to) {
+        Growth time = problem.complexity().time();
+        return Math.exp(time.logOfSteps(to) - time.logOfSteps(from));
+    }
+
+    /// @param complexity as far as it has been measured
+    Optional<FollowUp> first(Asked asked, Optional<MeasuredComplexity> complexity) {
+        Problem problem = asked.passed().problem();
+        boolean hasUsual = problem.complexity().usual().isPresent();
+        if (asked.broken().isPresent()) {
+            Judged run = asked.broken().get();
+            boolean slow = asked.slow().isPresent();
+            TestCase test = failed(run);
+            String question =
+                    slow && hasUsual && !growsAsItShould(run, test)
+                            ? faster(problem)
+                            : test.followUp();
+            return Optional.of(new FollowUp(question, slow, run.conclusion().failure()));
+        }
+        if (asked.ban().isPresent()) {
+            return asked.ban();
+        }
+        return hasUsual && isSlowerThanOurs(asked.passed(), complexity)
+                ? Optional.of(new FollowUp(faster(problem), true, Optional.empty()))
+                : Optional.empty();
+    }
+
+    /// The first test, if the code failed while it was loaded.
+    private static TestCase failed(Judged run) {
+        String name = run.conclusion().failure().orElseThrow().test();
+        return run.cases().stream()
+                .filter(test -> test.name().equals(name))
+                .findFirst()
+                .orElse(run.cases().getFirst());
+    }
+
+    /// Whether the two largest sizes that the code managed show that only a constant factor makes
+    /// it slow.
+    private static boolean growsAsItShould(Judged run, TestCase slow) {
+        List<RunLog.Outcome> outcomes = run.log().outcomes();
+        int last = Math.min(run.cases().indexOf(slow), outcomes.size() - 1);
+        if (last < 1 || !run.cases().get(last - 1).family().equals(slow.family())) {
+            return false;
+        }
+        double factor =
+                factor(
+                        run.problem(),
+                        run.cases().get(last - 1).size(),
+                        run.cases().get(last).size());
+        return outcomes.get(last).cpuMicros()
+                < SLOWDOWN_MAX * factor * outcomes.get(last - 1).cpuMicros();
+    }
+
+    /// Where the times show nothing, the code may: it sorts its input.
+    private boolean isSlowerThanOurs(Judged judged, Optional<MeasuredComplexity> complexity) {
+        Growth ours = judged.problem().complexity().time();
+        Growth measured = complexity.flatMap(MeasuredComplexity::measured).orElse(ours);
+        var assumed = new MeasuredComplexity(ours, Optional.of(measured), 0, List.of());
+        return judged.conclusion().verdict() == Verdict.ACCEPTED
+                && !explanations.settled(judged, assumed).isAsExpected();
+    }
+
+    private static String faster(Problem problem) {
+        String calls = problem.signature() instanceof Signature.ClassOf ? " over all calls" : "";
+        return "Can you do it in O(" + problem.complexity().time().notation() + ")" + calls + "?";
+    }
+}

@@ -1,0 +1,80 @@
+package onsite.judge.tests;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import onsite.exercise.Problem;
+import onsite.judge.tiny.Selection;
+import onsite.judge.tiny.TinyInputs;
+import onsite.judge.tiny.TinyInputs.TinyInput;
+
+/// The valid tiny inputs of a problem, and the tests that are kept of them. All are part of the
+/// known task, so that each one counts for the verdict.
+final class TinyTests {
+    /// Every verdict runs these.
+    private static final int KEPT_MAX = 400;
+
+    /// If fewer are valid, a second round tries more.
+    private static final int ENOUGH = 2 * KEPT_MAX;
+
+    private static final int SECOND_EFFORT = 3;
+
+    private final List<TinyInput> inputs;
+
+    private TinyTests(List<TinyInput> inputs) {
+        this.inputs = inputs;
+    }
+
+    /// @param tests the other tests of the problem
+    static TinyTests of(Problem problem, List<TestCase> tests, Authors authors)
+            throws IOException, InterruptedException, PackageFault {
+        var source = new TinyInputs(problem.signature());
+        List<TestCase> small = tests.stream().filter(TestCase::isSmall).toList();
+        for (TestCase test : known(problem, small, TestCase::input, authors)) {
+            source.see(test.input(), test.kind() == TestCase.Kind.RANDOM);
+        }
+        var inputs = new ArrayList<>(usable(problem, source.more(1), authors));
+        if (inputs.size() < ENOUGH) {
+            inputs.addAll(usable(problem, source.more(SECOND_EFFORT), authors));
+        }
+        return new TinyTests(inputs);
+    }
+
+    private static List<TinyInput> usable(Problem problem, List<TinyInput> inputs, Authors authors)
+            throws IOException, InterruptedException, PackageFault {
+        List<String> texts = inputs.stream().map(TinyInput::text).toList();
+        BitSet valid = authors.ask(problem, author -> author.validAmong(texts));
+        return known(
+                problem, valid.stream().mapToObj(inputs::get).toList(), TinyInput::text, authors);
+    }
+
+    private static <T> List<T> known(
+            Problem problem, List<T> all, Function<T, String> input, Authors authors)
+            throws IOException, InterruptedException, PackageFault {
+        List<String> texts = all.stream().map(input).toList();
+        List<String> questions = authors.ask(problem, author -> author.followUps(texts));
+        return IntStream.range(0, all.size())
+                .filter(i -> questions.get(i).isEmpty())
+                .mapToObj(all::get)
+                .toList();
+    }
+
+    List<String> inputs() {
+        return inputs.stream().map(TinyInput::text).toList();
+    }
+
+    /// @param answers of the reference to [#inputs]
+    List<TestCase> kept(List<String> answers) throws IOException {
+        var kept = new ArrayList<TestCase>();
+        for (int i : Selection.of(inputs, answers, KEPT_MAX)) {
+            String name = "tiny " + (kept.size() + 1);
+            kept.add(
+                    new TestCase(
+                            TestCase.Kind.SHAPE, name, 0, inputs.get(i).text(), answers.get(i)));
+        }
+        return kept;
+    }
+}

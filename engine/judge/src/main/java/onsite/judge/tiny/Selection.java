@@ -1,0 +1,99 @@
+package onsite.judge.tiny;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import onsite.judge.tiny.TinyInputs.TinyInput;
+
+/// Chooses the tiny inputs that every verdict runs: equally many for each kind of answer at each
+/// size, so that a rare answer is tested as well as a common one.
+///
+/// A yes or no says little, so those problems get extra near misses: inputs whose answer flips when
+/// one element is deleted.
+public final class Selection {
+    private static final int ANSWER_CHARACTERS_MAX = 250;
+
+    /// Larger numbers are one kind of answer.
+    private static final int NUMBER_MAX = 20;
+
+    private static final int NEAR_MISS_WEIGHT = 4;
+
+    /// One in so many is a neighbor of the package's own tests.
+    private static final int EDITED_PART = 5;
+
+    private record Group(int size, String answer, boolean isNearMiss) {}
+
+    private Selection() {}
+
+    /// @param answers of the reference, one for each input
+    /// @return the indices of at most `count` inputs, in ascending order
+    public static List<Integer> of(List<TinyInput> inputs, List<String> answers, int count)
+            throws IOException {
+        Map<JsonNode, String> decisions = new HashMap<>();
+        for (int i = 0; i < inputs.size(); i++) {
+            if (answers.get(i).equals("true") || answers.get(i).equals("false")) {
+                decisions.put(inputs.get(i).value(), answers.get(i));
+            }
+        }
+        var order = new ArrayList<>(IntStream.range(0, inputs.size()).boxed().toList());
+        Collections.shuffle(order, new Random(0));
+        Map<Group, List<Integer>> enumerated = new LinkedHashMap<>();
+        Map<Group, List<Integer>> edited = new LinkedHashMap<>();
+        for (int i : order) {
+            TinyInput input = inputs.get(i);
+            String answer = answers.get(i);
+            if (answer.length() <= ANSWER_CHARACTERS_MAX) {
+                boolean isNearMiss =
+                        !decisions.isEmpty()
+                                && Edits.deletions(input.value()).stream()
+                                        .map(shorter -> decisions.getOrDefault(shorter, answer))
+                                        .anyMatch(other -> !other.equals(answer));
+                var group = new Group(input.size(), kind(answer), isNearMiss);
+                (input.size() == TinyInputs.EDITED ? edited : enumerated)
+                        .computeIfAbsent(group, _ -> new ArrayList<>())
+                        .add(i);
+            }
+        }
+        var chosen = new ArrayList<Integer>();
+        fill(chosen, count / EDITED_PART, edited);
+        fill(chosen, count, enumerated);
+        fill(chosen, count, edited);
+        Collections.sort(chosen);
+        return chosen;
+    }
+
+    /// Takes from the groups in turn, until `count` are chosen or none is left.
+    private static void fill(List<Integer> chosen, int count, Map<Group, List<Integer>> groups) {
+        while (chosen.size() < count && !groups.isEmpty()) {
+            groups.forEach((group, left) -> {
+                int share = group.isNearMiss() ? NEAR_MISS_WEIGHT : 1;
+                for (int i = 0; i < share && !left.isEmpty() && chosen.size() < count; i++) {
+                    chosen.add(left.removeLast());
+                }
+            });
+            groups.values().removeIf(List::isEmpty);
+        }
+    }
+
+    /// A small number or a boolean itself; of a string or list, how long and how varied it is.
+    private static String kind(String text) throws IOException {
+        JsonNode answer = TinyInputs.JSON.readTree(text);
+        if (answer.isNumber()) {
+            return Integer.toString(Math.clamp(answer.longValue(), -NUMBER_MAX, NUMBER_MAX));
+        }
+        if (answer.isBoolean()) {
+            return text;
+        }
+        var different = new HashSet<JsonNode>();
+        answer.forEach(different::add);
+        return Domain.length(answer) + " with " + different.size();
+    }
+}

@@ -1,0 +1,41 @@
+package onsite.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import onsite.exercise.Judgement;
+import onsite.exercise.Language;
+import onsite.exercise.Verdict;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Wrong and slow programs that pass all of a package's own tests.
+@Tag("slow")
+class EscapesTest {
+    private static final Path FOLDER = Path.of("src/test/resources/onsite/judge/escapes");
+
+    private static Judgement judged(String slug, Language language, String name)
+            throws IOException {
+        Path file = FOLDER.resolve(slug + "." + name + "." + language.extension() + ".txt");
+        return Fixture.judged(slug, language, Files.readString(file));
+    }
+
+    @Test
+    void aMistakeThatNeedsSevenParticularCardsIsFound() throws IOException {
+        Judgement judgement = judged("hand-of-straights", Language.PYTHON, "pops-the-wrong-card");
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.WRONG_ANSWER);
+        assertThat(judgement.failure().orElseThrow().test()).startsWith("tiny");
+        assertThat(judgement.failure().orElseThrow().expected()).hasValue("false");
+    }
+
+    @Test
+    void aParserThatIsQuadraticOnlyInNestedNegationsIsTooSlow() throws IOException {
+        Judgement judgement = judged("basic-calculator", Language.JAVA, "scans-for-the-partner");
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
+        assertThat(judgement.failure().orElseThrow().test()).contains("negations are nested");
+    }
+}
