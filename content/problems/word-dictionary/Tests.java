@@ -58,6 +58,7 @@ public final class Tests implements TestSuite {
                 "two words with the same Java hash code",
                 calls("add gbevkfc", "search zmhifis", "add zmhifis", "search .mhifis"));
         suite.edge("only the last of 26 branches matches", branches());
+        suite.extreme("many words share a long prefix", sharedPrefix());
         suite.random("two letters", 60, r -> mixed(r, r.between(6, 25), 4));
         suite.random("longer words", 20, r -> mixed(r, r.between(60, 120), 6));
         suite.random("long words that differ in a few letters", 40, Tests::similar);
@@ -135,6 +136,20 @@ public final class Tests implements TestSuite {
             pattern.setCharAt(r.between(from, word.length() - 1), '.');
         }
         return pattern.toString();
+    }
+
+    /// A trie walks the prefix once per search. A list walks it once per word.
+    private static Calls sharedPrefix() {
+        String prefix = "a".repeat(LENGTH_MAX - 5);
+        int words = CHARACTERS_MAX / LENGTH_MAX / 2;
+        var dictionary = constructed();
+        for (int i = 0; i < words; i++) {
+            dictionary.call("add", prefix + spelled(i));
+        }
+        for (int i = 0; i < words; i++) {
+            dictionary.call("search", prefix + spelled(i).substring(1, 4) + "z.");
+        }
+        return dictionary.build();
     }
 
     private static Calls branches() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Wrong and slow programs that pass all of a package's own tests.
-@Tag("slow")
+@Tag("long")
 class EscapesTest {
     private static final Path FOLDER = Path.of("src/test/resources/onsite/judge/escapes");
 
@@ -37,5 +37,19 @@ class EscapesTest {
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
         assertThat(judgement.failure().orElseThrow().test()).contains("negations are nested");
+    }
+
+    @Test
+    void aFeedThatIsWrongOnlyWithManyAuthorsIsFound() throws IOException {
+        Judgement judgement = judged("design-twitter", Language.PYTHON, "newest-of-each-author");
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.WRONG_ANSWER);
+    }
+
+    @Test
+    void bucketsAreTooSlowWhenWordsShareAPrefix() throws IOException {
+        Judgement judgement = judged("word-dictionary", Language.JAVA, "buckets-by-beginning");
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
     }
 }
