@@ -78,6 +78,11 @@ final class FieldMarkdown implements HtmlSanitizer.Policy {
         }
         text = SPECIAL.matcher(text.replaceAll("[\\r\\n\\t]+", " ")).replaceAll("\\\\$0");
         boolean beginsLine = out().isEmpty() || out().charAt(out().length() - 1) == '\n';
+        // Anki indents code with no-break spaces. Markdown would drop ordinary ones.
+        int indent = text.length() - text.stripLeading().length();
+        if (beginsLine && indent > 1 && chunk.startsWith("\u00a0") && !text.isBlank()) {
+            text = "\u00a0".repeat(indent) + text.stripLeading();
+        }
         out().append(beginsLine ? text.replaceFirst("^( *)(#+ |>|[-=]+ *$)", "$1\\\\$2") : text);
     }
 

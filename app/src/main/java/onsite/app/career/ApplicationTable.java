@@ -6,7 +6,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +30,8 @@ import onsite.catalog.text.Wording;
 /// Many applications at once, from a job tracker or a spreadsheet, and how each part of the table
 /// was understood. Every line is either an application, or named among the skipped ones.
 public final class ApplicationTable {
-    public static final SizeLimit SIZE = new SizeLimit(5, "a table", "Split it into several.");
+    public static final SizeLimit SIZE =
+            new SizeLimit(5, "a table", "Split it into smaller files.");
     public static final int ROWS_MAX = 10_000;
     private static final int COLUMNS_MAX = 200;
     private static final String NO_STATUS = "(empty)";
@@ -47,20 +47,21 @@ public final class ApplicationTable {
         }
     }
 
+    private record Kept(Row row, Listed listed, boolean hasDate) {}
+
     private final Sheet sheet;
     private final Corrections corrections;
     private final List<Column> columns = new ArrayList<>();
-    private final List<Integer> checkboxes;
+    private final StatusTexts statusTexts;
     private final Status withoutStatus;
     private final List<String> dateCells;
     private final TableDates dates;
     private final Optional<String> refusal;
     private final Map<String, ReadStatus> statuses = new LinkedHashMap<>();
-    private final Map<String, Integer> firstLines = new HashMap<>();
-    private final List<Listed> listed = new ArrayList<>();
+    private final Map<String, Kept> kept = new LinkedHashMap<>();
+    private final List<Listed> listed;
     private final List<String> problems = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
-    private int undated;
 
     ApplicationTable(String text, Corrections corrections, LocalDate today) {
         this.corrections = corrections;
@@ -75,7 +76,7 @@ public final class ApplicationTable {
             boolean taken = !guess.repeats() && chosen.contains(Optional.of(guess));
             columns.add(chosen.get(i).orElse(taken ? Column.NOTES : guess));
         }
-        this.checkboxes = indexes().filter(sheet::hasCheckboxes).toList();
+        this.statusTexts = new StatusTexts(sheet, columns);
         // LinkedIn's list of saved jobs has no status.
         boolean saved = sheet.has("saveddate|datesaved") && !columns.contains(Column.APPLIED);
         this.withoutStatus = saved ? Status.SAVED : Status.APPLIED;
@@ -94,6 +95,7 @@ public final class ApplicationTable {
         if (refusal.isEmpty()) {
             readRows();
         }
+        this.listed = kept.values().stream().map(Kept::listed).toList();
     }
 
     private Stream<Integer> indexes() {
@@ -175,19 +177,9 @@ public final class ApplicationTable {
 
     /// Empty if the line is left out.
     private Optional<Status> status(Row row) {
-        List<Integer> from = indexes().filter(i -> columns.get(i) == Column.STATUS).toList();
-        String cells =
-                from.stream()
-                        .map(i -> Sheet.cell(row, i))
-                        .filter(cell -> !cell.isEmpty())
-                        .collect(Collectors.joining(" / "));
+        String cells = statusTexts.of(row);
         String text = cells.isEmpty() ? NO_STATUS : cells;
-        Optional<Status> read;
-        if (!from.isEmpty() && checkboxes.containsAll(from)) {
-            read = Optional.of(cells.matches("(?i)|no?|false") ? Status.SAVED : Status.APPLIED);
-        } else {
-            read = cells.isEmpty() ? Optional.of(withoutStatus) : Status.read(cells);
-        }
+        Optional<Status> read = cells.isEmpty() ? Optional.of(withoutStatus) : Status.read(cells);
         String id = corrections.status(text).or(() -> read.map(Status::id)).orElse("");
         statuses.merge(
                 Corrections.key(text),
@@ -198,7 +190,7 @@ public final class ApplicationTable {
                     "Line %s, %s: Onsite doesn't know what %s means. Use applied, phone screen, onsite, offer, signed, rejected, withdrawn or saved."
                             .formatted(
                                     row.line(),
-                                    sheet.names().get(from.getFirst()),
+                                    sheet.names().get(columns.indexOf(Column.STATUS)),
                                     Wording.quoted(text)));
         } else if (id.equals(Corrections.SKIP)) {
             skip(row, "you chose to skip this status");
@@ -209,15 +201,25 @@ public final class ApplicationTable {
     private void read(Row row, Status status) {
         var line = new TableLine(sheet, columns, dates, row);
         line.read(status, problems::add)
-                .ifPresent(each -> {
-                    Integer first = firstLines.putIfAbsent(key(each.application()), row.line());
-                    if (first != null) {
-                        skip(row, "line " + first + " has the same company and role");
-                        return;
-                    }
-                    listed.add(each);
-                    undated += line.hasDate() || status.stage() == Stage.SAVED ? 0 : 1;
-                });
+                .ifPresent(each ->
+                        kept.merge(
+                                key(each.application()),
+                                new Kept(row, each, line.hasDate()),
+                                this::newer));
+    }
+
+    /// People apply again after a rejection, and the later application is the one they track.
+    private Kept newer(Kept first, Kept second) {
+        boolean replaces =
+                second.hasDate()
+                        && (!first.hasDate() || second.listed().on().isAfter(first.listed().on()));
+        Kept newer = replaces ? second : first;
+        skip(
+                (replaces ? first : second).row(),
+                "line "
+                        + newer.row().line()
+                        + " has the same company and role. To add both, rename one role");
+        return newer;
     }
 
     private void complain(Row row, String sentence) {
@@ -273,7 +275,7 @@ public final class ApplicationTable {
     }
 
     public List<Listed> listed() {
-        return Collections.unmodifiableList(listed);
+        return listed;
     }
 
     /// The lines that Onsite can't read, each with its fix.
@@ -284,6 +286,12 @@ public final class ApplicationTable {
     /// The lines that aren't applications, and the dates that Onsite had to assume.
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>(skipped);
+        int undated =
+                (int)
+                        kept.values().stream()
+                                .filter(each -> !each.hasDate())
+                                .filter(each -> each.listed().application().stage() != Stage.SAVED)
+                                .count();
         if (undated > 0) {
             remarks.add(
                     Words.count(undated, "application has", "applications have")

@@ -111,7 +111,11 @@ public final class ApplicationsCommand implements Callable<Integer> {
         if (!asks) {
             show(table, dryRun ? surroundings.terminal().out() : err);
         }
-        if (!dryRun && (!table.listed().isEmpty() || table.problems().isEmpty())) {
+        if (dryRun) {
+            PrintStream out = surroundings.terminal().out();
+            table.remarks().forEach(out::println);
+            out.println("Found " + table.count() + ".");
+        } else if (!table.listed().isEmpty() || table.problems().isEmpty()) {
             add(table);
         }
         if (!table.problems().isEmpty() && (!asks || table.listed().isEmpty())) {

@@ -14,17 +14,21 @@ public enum Column implements Identified {
             "company",
             "(company|employer|organi[sz]ation)(name)?|companies",
             "name|firm"),
-    ROLE("Role", "role", "(job)?(role|position)(title|name)?|job(title|name)", "title|job|name"),
+    ROLE(
+            "Role",
+            "role",
+            "(job)?(role|position)(title|name|applied(for|to)?)?|job(title|name)",
+            "title|job|name"),
     APPLIED(
             "Date applied",
             "on",
             "(date)?(applied|submitted)(on|at|date)?|applicationdate|dateofapplication|applydate",
-            "date"),
+            "date(sent)?"),
     STATUS(
             "Status",
             "stage",
             "(application|current|job|interview)?(stage|status)|list(name)?",
-            "outcome|result"),
+            "outcome|result|decision|response"),
     STATUS_DATE("Date of the status", "since", "statusdate|stagedate", ""),
     LINK(
             "Link",

@@ -28,14 +28,14 @@ record Sheet(
 
     private static final List<Column> USUAL =
             List.of(Column.COMPANY, Column.ROLE, Column.APPLIED, Column.LINK);
-    private static final Pattern BLANK = Pattern.compile("(?i)|[-–—]|n/a|null");
+    private static final Pattern BLANK = Pattern.compile("(?i)|[-–—↳]|n/a|null");
     private static final Pattern CHECKBOX = Pattern.compile("(?i)yes|no|true|false|[ynx✓✔✅]");
     private static final Pattern DATA =
             Pattern.compile(
                     "(?i)[0-9][-/.][0-9]|^[0-9]|^[a-z]{3,9}\\.? [0-9]{1,2}\\b|://|\\.com|day$");
     private static final Pattern TOTAL =
             Pattern.compile(
-                    "(?i)((grand |sub)?totals?|sum|summe|summary|count|average|gesamt)"
+                    "(?i)((grand |sub)?totals?|sum|summe|summary|count|average|gesamt|[a-z]+ rate)"
                             + "( (applications|applied|companies|jobs|sent))?( ?[:=(].*| [0-9].*)?"
                             + "|[0-9]+ (applications|companies|jobs|total)\\b.*");
     private static final Pattern TALLY =
@@ -144,8 +144,16 @@ record Sheet(
     }
 
     /// The first row that names the company's column, or else two others; -1 if there is none.
+    /// Below a row with three names, "Company" is just a value.
     private static int knownHeader(List<Row> rows) {
         int head = indexOf(rows, row -> filled(row).anyMatch(Sheet::namesCompany));
+        if (head >= 0 && !isAnotherHeader(rows.get(head))) {
+            int earlier =
+                    indexOf(
+                            rows.subList(0, head),
+                            row -> filled(row).filter(Sheet::isName).count() > 2);
+            head = earlier >= 0 ? earlier : head;
+        }
         return head >= 0
                 ? head
                 : indexOf(rows, row -> filled(row).filter(Sheet::isName).count() > 1);
@@ -173,9 +181,21 @@ record Sheet(
     static boolean isSummary(Row row) {
         List<String> cells = filled(row).toList();
         return (cells.size() <= 1 && REMARK.matcher(String.join("", cells)).matches())
+                || statusHeading(row).isPresent()
+                || (cells.size() == 2
+                        && cells.getLast().matches("[0-9]{1,3}%?")
+                        && Status.read(cells.getFirst()).isPresent())
                 || (cells.stream().anyMatch(TOTAL.asMatchPredicate())
                         && cells.stream()
                                 .allMatch(TOTAL.asMatchPredicate().or(TALLY.asMatchPredicate())));
+    }
+
+    /// A status that is alone in the first cell of its row, as in `## Rejected`.
+    static Optional<String> statusHeading(Row row) {
+        return Optional.of(cell(row, 0))
+                .filter(_ -> filled(row).count() == 1)
+                .map(cell -> cell.replaceFirst("^#+ *", ""))
+                .filter(cell -> Status.read(cell).isPresent());
     }
 
     static Stream<String> filled(Row row) {
@@ -206,6 +226,15 @@ record Sheet(
         return all(column, CHECKBOX.asMatchPredicate());
     }
 
+    /// The stage or outcome that a column of checkboxes or dates is named after, as in "Offer?".
+    Optional<String> stage(int column) {
+        String name = names.get(column).replaceAll("(?i)\\?|\\bdate\\b|\\(y/n\\)", "").strip();
+        return Status.read(name)
+                .filter(status -> !status.equals(Status.APPLIED) && !status.equals(Status.SAVED))
+                .filter(_ -> all(column, CHECKBOX.asMatchPredicate().or(DATA.asPredicate())))
+                .map(_ -> name);
+    }
+
     private boolean all(int column, Predicate<String> test) {
         return cells(column).findAny().isPresent() && cells(column).allMatch(test);
     }
@@ -225,7 +254,10 @@ record Sheet(
                         switch (vague) {
                             case TIME ->
                                     columns.contains(Column.INTERVIEW) && !columns.contains(vague);
-                            case STATUS -> cells(i).anyMatch(cell -> Status.read(cell).isPresent());
+                            case STATUS ->
+                                    cells(i).anyMatch(cell -> Status.read(cell).isPresent())
+                                            && !(Column.letters(names.get(i)).equals("response")
+                                                    && columns.contains(vague));
                             default -> !columns.contains(vague);
                         };
                 if (fits && columns.get(i) == Column.NOTES) {
@@ -248,6 +280,11 @@ record Sheet(
             return Column.SKIP; // the applicant's own email and phone number
         }
         Column named = Column.named(name).orElse(Column.NOTES);
+        if ((named == Column.NOTES || hasCheckboxes(index))
+                && stage(index).isPresent()
+                && !has(".*(status|stage)|list(name)?")) {
+            return Column.STATUS;
+        }
         if (named.isDate() && hasCheckboxes(index)) {
             return named == Column.APPLIED && !has(".*(status|stage)")
                     ? Column.STATUS

@@ -54,12 +54,12 @@ public record Status(Stage stage, Outcome outcome) {
                                     + PLANNED),
                     open(Stage.OFFER),
                     phrases(
-                            "(job|verbal|received|got)?offer(ed|received|extended)?|negotiati(ng|on)"),
+                            "(job|verbal|received|got)?offer(s|ed|received|extended)?|negotiati(ng|on)"),
                     open(Stage.SIGNED),
                     phrases("(offer)?(signed|accepted)|(signed|accepted)offer|hired"),
                     new Status(Stage.APPLIED, Outcome.REJECTED),
                     phrases(
-                            "(auto)?reject(ed|ion)?|denied|unsuccessful|nooffer|positionfilled",
+                            "(auto)?reject(ed|ions?)?|denied|unsuccessful|nooffer|positionfilled",
                             "not(selected|movingforward|successful|hired)",
                             "nolongerunderconsideration"),
                     new Status(Stage.APPLIED, Outcome.WITHDRAWN),
@@ -69,6 +69,9 @@ public record Status(Stage stage, Outcome outcome) {
 
     private static final Pattern BETWEEN =
             Pattern.compile("(?i)[/,;:()>→–—]| - |\\b(after|at|post)\\b");
+
+    /// "Interview ❌" is over, but doesn't say who ended it.
+    private static final Pattern CROSSED_OUT = Pattern.compile("[❌✗✘✖🚫⛔👎]|~~");
 
     private static Status open(Stage stage) {
         return new Status(stage, Outcome.OPEN);
@@ -89,7 +92,9 @@ public record Status(Stage stage, Outcome outcome) {
                                 .filter(part -> !Column.letters(part).isEmpty())
                                 .map(Status::phrase)
                                 .reduce((one, other) -> one.flatMap(a -> other.flatMap(a::and)))
-                                .flatMap(status -> status));
+                                .flatMap(status -> status))
+                .filter(status ->
+                        status.outcome != Outcome.OPEN || !CROSSED_OUT.matcher(text).find());
     }
 
     private static Optional<Status> phrase(String text) {

@@ -37,7 +37,10 @@ final class TableLine {
             names.putIfAbsent(columns.get(i).field(), sheet.names().get(i));
             String cell = Sheet.cell(row, i);
             if (!cell.isEmpty()) {
-                take(columns.get(i), sheet.names().get(i), cell);
+                take(
+                        isNote(columns.get(i), cell) ? Column.NOTES : columns.get(i),
+                        sheet.names().get(i),
+                        cell);
             }
         }
         values.put("notes", String.join("\n", notes));
@@ -53,6 +56,16 @@ final class TableLine {
         if (values.containsKey("date2")) {
             values.put("next2", Appointment.Kind.ANSWER.id());
         }
+    }
+
+    /// A placeholder for an appointment, or a status with a date or a number that would be lost.
+    private static boolean isNote(Column column, String cell) {
+        return switch (column) {
+            case INTERVIEW, TIME, DEADLINE ->
+                    cell.matches("(?i)tb[acd]|none|no|not yet|pending|\\?+");
+            case STATUS -> cell.chars().anyMatch(Character::isDigit);
+            default -> false;
+        };
     }
 
     /// Whatever fits no field goes into the notes.

@@ -97,7 +97,7 @@ final class RunFindings {
                             "it took %s instead of %s until 99%% of %s had finished all their work"
                                     .formatted(time(miss.measured()), time(miss.limit()), name);
                     case BACKLOG ->
-                            "%s %s a second arrived, but only %s were finished"
+                            "%s %s arrived per second, but only %s finished"
                                     .formatted(digits(miss.limit()), name, digits(miss.measured()));
                 };
         return !changes

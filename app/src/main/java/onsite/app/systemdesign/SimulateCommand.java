@@ -2,20 +2,20 @@ package onsite.app.systemdesign;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import onsite.app.command.InputFile;
 import onsite.app.terminal.BadInput;
 import onsite.app.terminal.Exit;
 import onsite.app.terminal.ProgressLine;
 import onsite.app.terminal.Terminal;
+import onsite.app.text.SavedText;
+import onsite.app.text.SizeLimit;
 import onsite.catalog.Diagnostic;
 import onsite.catalog.Diagnostics;
-import onsite.catalog.file.Folder;
-import onsite.catalog.file.UnreadableException;
 import onsite.simulation.advice.Remedy;
 import onsite.simulation.design.Architecture;
 import onsite.simulation.design.ArchitectureFile;
@@ -81,17 +81,11 @@ public final class SimulateCommand implements Callable<Integer> {
         if (!Files.exists(file)) {
             throw new BadInput(file + ": there is no such file");
         }
-        try {
-            Path real = file.toRealPath();
-            String text = Folder.open(real.resolveSibling("")).read(real.getFileName().toString());
-            var architecture = ArchitectureFile.read(text, diagnostics.in(file));
-            if (architecture.isPresent()) {
-                return architecture.get();
-            }
-        } catch (UnreadableException e) {
-            diagnostics.add(file, e);
-        } catch (IOException e) {
-            throw new BadInput(file + " can't be read: " + e.getMessage() + ".", e);
+        var limit = new SizeLimit(1, "a design", "Is it the right file?");
+        String text = SavedText.decode(InputFile.read(file, limit));
+        var architecture = ArchitectureFile.read(text, diagnostics.in(file));
+        if (architecture.isPresent()) {
+            return architecture.get();
         }
         throw new BadInput(
                 diagnostics.all().stream()

@@ -287,4 +287,10 @@ class AnkiImportTest {
                     .allMatch(card -> FieldMarkdown.of(card.front()).contains("end"));
         }
     }
+
+    @Test
+    void codeTypedIntoAFieldKeepsItsIndentation() {
+        assertThat(FieldMarkdown.of("if a:<br>&nbsp; b()<div>&nbsp; c()</div>"))
+                .isEqualTo("if a:  \n\u00a0\u00a0b()  \n\u00a0\u00a0c()");
+    }
 }

@@ -158,6 +158,8 @@ class TrackersTest {
         "Offer / Rejected,",
         "Not rejected,",
         "Interview canceled,",
+        "Offer ❌,",
+        "~~Onsite~~,",
         "Offer?,"
     })
     void aStatusIsReadOnlyIfEveryPartIsClear(String text, String id) {
@@ -312,5 +314,69 @@ class TrackersTest {
                     .as(text)
                     .allMatch(each -> !each.application().company().isBlank());
         }
+    }
+
+    @Test
+    void eachStageMayHaveItsOwnColumn() {
+        String text =
+                """
+                Company,Applied,Onsite,Offer?,Rejection date
+                Acme,Dec 3,TRUE,TRUE,
+                Bolt,Dec 3,TRUE,FALSE,Dec 20
+                Cog,Dec 3,FALSE,FALSE,
+                """;
+        assertThat(read(text))
+                .containsExactly(
+                        "Acme offer 2026-12-03",
+                        "Bolt rejected-onsite 2026-12-03",
+                        "Cog applied 2026-12-03");
+        assertThat(table(text).listed().get(1).application().notes()).contains("Dec 20");
+    }
+
+    @Test
+    void aHeadingGivesItsSectionAStatus() {
+        assertThat(read("Company,Applied\nRejected,\nAcme,Nov 3\nDecember,\nBolt,Dec 3"))
+                .containsExactly("Acme rejected 2026-11-03", "Bolt applied 2026-12-03");
+        String table = "|Company|Applied|\n|-|-|\n|Acme|Dec 3|\n";
+        assertThat(
+                        read(
+                                "## Offers\n"
+                                        + table
+                                        + "## Rejected\nOh well\n"
+                                        + table.replace("Acme", "Bolt")))
+                .containsExactly("Acme offer 2026-12-03", "Bolt rejected 2026-12-03");
+        assertThat(read("# Interviews\n" + table)).containsExactly("Acme applied 2026-12-03");
+    }
+
+    @Test
+    void theLaterOfTwoApplicationsForARoleIsAdded() throws IOException {
+        String text = "Company,Applied,Status\nAcme,Mar 3,Rejected\nAcme,Dec 3,Onsite\n";
+        assertThat(read(text)).containsExactly("Acme onsite 2026-12-03");
+        assertThat(run(text, "--dry-run").out())
+                .contains("Skipped line 2", "line 3 has the same", "Found 1 application.");
+    }
+
+    @Test
+    void aCellThatSaysCompanyIsNotAHeader() {
+        assertThat(read("Name,Position,Date,Source\nAcme,SRE,Dec 3,Company\n"))
+                .containsExactly("Acme applied 2026-12-03");
+    }
+
+    @Test
+    void statisticsAndDittoMarksAreNotCompanies() {
+        assertThat(read("Company,Role,Applied\nAcme,SRE,Dec 3\nRejected,0,\nResponse rate,50%,"))
+                .containsExactly("Acme applied 2026-12-03");
+        assertThat(table("Company,Role\nAcme,SRE\n↳,Backend").problems())
+                .singleElement()
+                .asString()
+                .startsWith("Line 3, Company");
+    }
+
+    @Test
+    void anInterviewWithoutADateGoesIntoTheNotes() {
+        String text = "Company,Date Sent,Response,Interview Date\nAcme,Dec 3,Onsite,TBD";
+        assertThat(read(text)).containsExactly("Acme onsite 2026-12-03");
+        assertThat(table(text).listed().getFirst().application().notes())
+                .isEqualTo("Interview Date: TBD");
     }
 }

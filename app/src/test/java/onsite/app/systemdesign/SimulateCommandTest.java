@@ -116,6 +116,8 @@ class SimulateCommandTest {
                 "queue: 1000 | queue: 1 000",
                 "hits: 0.9 | hits: \"0,9\"",
                 "900/s | 900/sec",
+                "900/s | 900 QPS",
+                "900/s | 900 req/s",
                 "{to: db} | {to: db, wait: True}",
                 "{to: db} | {to: db, required: yes}"
             })
@@ -168,5 +170,16 @@ class SimulateCommandTest {
         String painted = String.join("\n", RunText.of(run, Paint.ANSI));
         assertThat(painted.replaceAll("\u001b\\[[0-9;]*m", ""))
                 .isEqualTo(String.join("\n", RunText.of(run, Paint.NONE)));
+    }
+
+    @Test
+    void millisecondsWithADotThatMayMarkThousandsAreAQuestion() throws IOException {
+        assertThat(simulate(DESIGN.replace("exponential 10ms", "exponential 1.500ms")).err())
+                .contains("Does 1.500 mean 1,500 or 1.5?");
+    }
+
+    @Test
+    void aRefusalSaysTheLimit() throws IOException {
+        assertThat(simulate("#".repeat(1_000_001)).err()).contains("1 MB, the limit for a design");
     }
 }

@@ -57,7 +57,10 @@ final class Units {
             throw new IllegalArgumentException(
                     Wording.quoted(unit) + " isn't a unit of time: use us, ms, s, m, h or d");
         }
-        double seconds = number(parts.group(1)) * factor;
+        // 1.500ms may well be a second and a half; 1.125ms and 1.500s are decimals.
+        String digits = parts.group(1);
+        boolean mayBeThousands = unit.equals("ms") && digits.endsWith("0");
+        double seconds = (mayBeThousands ? amount(digits) : number(digits)) * factor;
         if (seconds > SECONDS_MAX) {
             throw new IllegalArgumentException(text + " is too long: 30d is the most");
         }
@@ -65,7 +68,9 @@ final class Units {
     }
 
     /// Per second.
-    static double rate(String text) {
+    static double rate(String typed) {
+        String text =
+                typed.replaceFirst("(?i) ?([rqt]ps|(req(uests)? ?)?(/|per )s(ec(ond)?)?)$", "/s");
         int slash = text.indexOf('/');
         if (slash < 0) {
             throw new IllegalArgumentException(
