@@ -5,6 +5,13 @@ modules() {
     sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml
 }
 
+# The folder of the module with this name: judge and engine/judge/ both mean engine/judge.
+module_named() {
+    modules | grep -Fx -e "${1%/}" -e "engine/${1%/}" && return
+    say "There's no module named '$1'. Choose from: $(modules | sed 's#^engine/##' | paste -sd ' ' -)"
+    return 1
+}
+
 uncommitted_files() {
     git diff --name-only --no-renames --relative HEAD 2>/dev/null || true
     git ls-files --others --exclude-standard 2>/dev/null || true
@@ -29,7 +36,7 @@ changed_modules() {
             count = split(modules, all, " ")
             tested_by["engine/exercise"] = "engine/catalog"
             tested_by["engine/simulation/bench"] = "engine/simulation"
-            tested_by["browser"] = tested_by["bench"] = "app"
+            tested_by["browser"] = tested_by["bench"] = tested_by["watchdog"] = "app"
         }
         {
             found = ""

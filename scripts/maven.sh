@@ -23,9 +23,10 @@ run_maven() {
 run_tests() {
     local reports=$PWD/target/check/${part:-maven}-reports status=0
     mkdir -p "$reports"
-    run_maven "$@" -Dmaven.test.failure.ignore -Dtest.reports="$reports" || status=$?
+    run_maven "$@" -Dmaven.test.failure.ignore -Dtest.reports="$reports" \
+        -Dwatchdog.seconds="${CHECK_TEST_SECONDS:-600}" -Dsurefire.timeout=3600 || status=$?
     count_reports "$reports" || status=1
     # Maven ignores a test process that crashed, too, and no report mentions it.
-    ! grep -qaE 'The forked VM terminated|There was an error in the forked process' "target/check/${part:-maven}.log" || status=1
+    ! grep -qaE 'The forked VM terminated|There was an error in the forked process|There was a timeout' "target/check/${part:-maven}.log" || status=1
     return $status
 }

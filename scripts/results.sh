@@ -4,7 +4,10 @@
 # Whether a skipped test is a failure.
 strict=${CI:-}
 
-# A line for each part: its name, its seconds, and how many passed, failed and were skipped.
+# Has three kinds of lines:
+#   began PART EPOCH_SECONDS
+#   ended PART SECONDS PASSED FAILED SKIPPED
+#   class NAME SECONDS PART
 results=${CHECK_RESULTS:-target/check/results}
 
 open_results() {
@@ -21,13 +24,14 @@ add_counts() { # PASSED FAILED SKIPPED
 run_part() {
     local began=$SECONDS passed=0 failed=0 skipped=0 status=0
     echo "== $1"
+    echo "began $1 $(date +%s)" >>"$results"
     "part_$1" || status=$?
     if [ "$1" != install ] && [ $((status + passed + failed)) = 0 ]; then
         say "FAILED: no test ran."
         status=1
     fi
     [ $status = 0 ] || [ $failed != 0 ] || failed=1
-    echo "$1 $((SECONDS - began)) $passed $failed $skipped" >>"$results"
+    echo "ended $1 $((SECONDS - began)) $passed $failed $skipped" >>"$results"
     [ $failed = 0 ]
 }
 
@@ -53,10 +57,15 @@ count_exercises() { # COMMAND...
     return $status
 }
 
-# Counts the tests in Surefire's reports, and lists those that were skipped or only passed on a second try.
+# Counts the tests in Surefire's reports, and lists those that hung, were skipped or only passed on a second try.
 count_reports() { # FOLDER
-    local counts=target/check/counts
-    find "$1" -name 'TEST-*.xml' -exec cat {} + | awk -v counts=$counts -v strict="$strict" '
+    local counts=target/check/counts hung
+    for hung in "$1"/hung-*.txt; do
+        [ -f "$hung" ] || continue
+        cat "$hung"
+        add_counts 0 1 0
+    done
+    find "$1" -name 'TEST-*.xml' -exec cat {} + | awk -v counts=$counts -v strict="$strict" -v results="$results" -v part="${part:-}" '
         function attribute(name,    value) {
             value = $0
             if (!sub(".* " name "=\"", "", value)) return ""
@@ -73,6 +82,7 @@ count_reports() { # FOLDER
         /^ *<(failure|error)[ >]/ && !decided { decided = 1; failed++; print "failed: " test }
         /^ *<flaky(Failure|Error)[ >]/ && !decided { decided = 1; print "flaky, passed on a second try: " test }
         /^ *<skipped[ >\/]/ && !decided { decided = 1; skip(attribute("message")) }
+        /<testsuite / { print "class", attribute("name"), attribute("time") + 0, part >>results }
         # A class that is skipped as a whole leaves an empty report.
         /<testsuite / { test = attribute("name"); before = tests }
         /^<\/testsuite>/ && tests == before { tests++; skip("as a whole") }
@@ -82,15 +92,40 @@ count_reports() { # FOLDER
     add_counts $(cat $counts)
 }
 
-# Prints the time and the counts of each part, and then their sum. Fails if anything has failed.
+# The test classes that Maven started and didn't finish. Reads its log.
+unfinished_classes() {
+    awk '/^\[INFO\] Running [^ ]*$/ { running[$NF] = 1 }
+        /Tests run: .* -- in / { delete running[$NF] }
+        END { for (name in running) print "still running: " name }' | sort
+}
+
+processor() {
+    local name
+    name=$(LC_ALL=C lscpu 2>/dev/null | sed -n 's/^Model name: *//p' | sed -n 1p) || true
+    [ -n "$name" ] || name=$(sysctl -n machdep.cpu.brand_string 2>/dev/null || uname -m)
+    echo "$name, $(getconf _NPROCESSORS_ONLN) cores"
+}
+
+# Prints the slowest classes, the time and the counts of each part, and then their sum. Fails if anything
+# has failed, or if a part didn't end.
 close_results() {
     echo
-    awk '{
-            printf "%-10s %3d min %02d s  %5d passed  %d failed  %d skipped\n", $1, $2 / 60, $2 % 60, $3, $4, $5
-            seconds += $2; passed += $3; failed += $4; skipped += $5
+    awk '$1 == "class"' "$results" | LC_ALL=C sort -k 3,3nr |
+        awk 'NR == 1 { print "Slowest classes:" } NR <= 10 { printf "%5d s  %s (%s)\n", $3, $2, $4 }'
+    echo "Processor: $(processor)"
+    awk -v now="$(date +%s)" '
+        function row(name, time, rest) { printf "%-10s %3d min %02d s%s\n", name, time / 60, time % 60, rest }
+        $1 == "began" { unfinished = $2; began = $3; parts++ }
+        $1 == "ended" {
+            row($2, $3, sprintf("  %5d passed  %d failed  %d skipped", $4, $5, $6))
+            seconds += $3; passed += $4; failed += $5; skipped += $6; unfinished = ""
         }
         END {
-            if (NR > 1) printf "%-10s %3d min %02d s\n", "in all", seconds / 60, seconds % 60
+            if (unfinished != "") {
+                row(unfinished, now - began, "  stopped")
+                seconds += now - began; failed++
+            }
+            if (parts > 1) row("in all", seconds, "")
             printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped
             exit failed != 0
         }' "$results"
