@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ final class KeyByKeyTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -136,6 +138,7 @@ final class KeyByKeyTest {
         }
     }
 
+    @Tag("long")
     @Test
     void anAssistedRound(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -145,6 +148,7 @@ final class KeyByKeyTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aSharedRound(Stage stage) {
         try (Visit candidate = stage.visit();
@@ -169,6 +173,7 @@ final class KeyByKeyTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"/systems/distributed-cache/patterns/counter, #code", "/simulator, #drawing"})
     void aPlainTextArea(String address, String field, Stage stage) {
@@ -183,6 +188,7 @@ final class KeyByKeyTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -206,6 +212,7 @@ final class KeyByKeyTest {
         }
     }
 
+    @Tag("long")
     @Test
     void tabAcceptsASuggestionAndEnterAChosenOne(Stage stage) {
         try (Visit visit = stage.visit()) {

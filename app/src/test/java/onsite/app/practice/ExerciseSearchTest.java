@@ -19,6 +19,7 @@ import onsite.catalog.snapshot.Content;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class ExerciseSearchTest {
                 .toList();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvFileSource(resources = "known-names.tsv", delimiter = '\t')
     void everyProblemIsFoundByTheNameAndNumberThatPeopleKnow(

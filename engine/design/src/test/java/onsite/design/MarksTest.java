@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import onsite.design.Marks.Topic;
 import onsite.exercise.interview.Grade;
 import onsite.simulation.design.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,6 +40,7 @@ class MarksTest {
         return new Candidate(system).prepares().draws(design).runsFaults().at(30).ends();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("systems")
     void aDesignFromTheTextbookGetsAYes(String system) throws IOException {

@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import onsite.exercise.interview.Grade;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
 /// Whole interviews that people held, sound ones and nonsense. Each file says what it shows.
 class RecordedInterviewsTest {
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',

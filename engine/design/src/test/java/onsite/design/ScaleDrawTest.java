@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.exercise.interview.Level;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,7 @@ class ScaleDrawTest {
     }
 
     /// The runs with these numbers are in [TrialTest].
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("systems")
     void withAnyNumbersTheReferenceDoesItsJobWithinBudget(String system) {

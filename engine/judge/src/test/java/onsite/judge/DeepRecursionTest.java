@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Right solutions that recurse once for each value of the largest inputs.
+@Tag("slow")
 class DeepRecursionTest {
 
     @Test

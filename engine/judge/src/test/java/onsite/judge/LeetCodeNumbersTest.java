@@ -28,7 +28,7 @@ class LeetCodeNumbersTest {
                 .doesNotHaveDuplicates();
     }
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "191, bit-count.int-parameter.java, true",

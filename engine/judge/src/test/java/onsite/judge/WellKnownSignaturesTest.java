@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// What happens to code with the signature that most people know for a similar problem. The file
 /// lists one for each problem, and below it what a candidate has to change in each language.
 /// Nothing below it means that the judge accepts the signature.
-@Tag("slow")
+@Tag("long")
 class WellKnownSignaturesTest {
     private static final Path FILE =
             Path.of("src/test/resources/onsite/judge/well-known-signatures.txt");

@@ -13,6 +13,7 @@ import onsite.simulation.run.Simulation;
 import onsite.simulation.theory.Expected;
 import onsite.simulation.theory.Queueing;
 import onsite.simulation.theory.Theory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -279,6 +280,7 @@ class TheoryTest {
 
     /// Of 200 intervals, 2 should miss the truth. More than 9 would be bad luck once in 25,000
     /// times.
+    @Tag("long")
     @Test
     void intervalsMissTheTruthAsRarelyAsTheySay() {
         int missed = 0;

@@ -11,12 +11,14 @@ import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Progress;
 import onsite.exercise.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// With a single worker, these tests would hang if somebody held up the others.
 @Timeout(60)
+@Tag("slow")
 class WorkshopTest {
     private static final Judgement VERDICT =
             new Judgement(

@@ -37,6 +37,10 @@ public record WarmUp(int servers, Cast clients) {
         Traffic connect(List<Integer> ports) throws Exception;
     }
 
+    /// A system property for tests that send a few requests: the warm-up would be most of their
+    /// time.
+    static final String SKIP = "onsite.skipWarmUp";
+
     /// During a rehearsal: what stops its servers.
     static final ScopedValue<List<Runnable>> CLOSING = ScopedValue.newInstance();
 
@@ -63,7 +67,9 @@ public record WarmUp(int servers, Cast clients) {
         String[] arguments = Arrays.copyOfRange(words, 1, words.length);
         var instance = new Instance(arguments);
         try {
-            of(server).run(server, instance.data().resolve(".warm-up-" + instance.number()));
+            if (!Boolean.getBoolean(SKIP)) {
+                of(server).run(server, instance.data().resolve(".warm-up-" + instance.number()));
+            }
         } catch (Instance.Refused e) {
             // The real server will say why.
         } catch (Exception e) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import onsite.exercise.Growth;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Curves of a known class with noise: what a machine that others use too adds to a time.
@@ -92,6 +93,7 @@ class GrowthFitTest {
         }
     }
 
+    @Tag("long")
     @Test
     void rightSolutionsAreNeverAccusedOnNoisyMachinesWithCaches() {
         for (Growth growth : Growth.values()) {

@@ -12,6 +12,7 @@ import onsite.exercise.Growth;
 import onsite.exercise.Judgement.Statement;
 import onsite.exercise.Judgement.Statement.Outcome;
 import onsite.judge.explain.GrowthFit.Evidence;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -167,6 +168,7 @@ class StatedGrowthTest {
                 .isEqualTo(Outcome.REFUTED);
     }
 
+    @Tag("long")
     @Test
     void truthIsNeverRefutedOnNoisyMachinesWithCaches() {
         for (Growth truth : Growth.values()) {
@@ -202,6 +204,7 @@ class StatedGrowthTest {
         return true;
     }
 
+    @Tag("long")
     @Test
     void onAQuietMachineMostStatementsAreDecided() {
         for (Growth stated : Growth.values()) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import onsite.systems.searchengine.JavaComments;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class LuceneTest {
     @Test
     void nineOfTheBestTenAreThoseOfLucene() throws Exception {

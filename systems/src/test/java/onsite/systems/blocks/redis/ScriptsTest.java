@@ -3,6 +3,7 @@ package onsite.systems.blocks.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +56,7 @@ class ScriptsTest {
         assertThat(eval("return string.len('ab')")).isEqualTo(Reply.number(2));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {

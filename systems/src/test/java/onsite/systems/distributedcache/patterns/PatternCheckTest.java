@@ -13,6 +13,7 @@ import onsite.systems.run.RunningSystem;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ class PatternCheckTest {
                                 }));
     }
 
+    @Tag("long")
     @TestFactory
     Stream<DynamicTest> otherSolutionsGetTheVerdictTheyDeserve() throws IOException {
         Path file =
