@@ -6,6 +6,7 @@ minutes: 20
 class: Barrier
 promises:
   race: Data races
+  hangs + output is wrong: Synchronization
   hangs: Progress
   crashes: Waits until all threads have called this method in the current round.
   otherwise: Synchronization
@@ -19,8 +20,6 @@ words:
   done: all threads finish
 programs:
   - about: Two threads meet twice.
-    promise:
-      hangs: Progress | Reuse
     create: var barrier = new Barrier(2)
     threads:
       A: print("A1"); barrier.await(); print("A2"); barrier.await(); print("A3")
@@ -34,8 +33,6 @@ programs:
       C: pause(1); print("C"); barrier.await(); print("on")
     prints: C on on on
   - about: Three threads meet twice.
-    promise:
-      hangs: Progress | Reuse
     create: var barrier = new Barrier(3)
     threads:
       A: barrier.await(); print("one"); barrier.await(); print("two")

@@ -43,12 +43,12 @@ programs:
   - about: C1 waits and is interrupted. P puts A, and C2 takes it.
     promise:
       hangs: Interrupts
-      early: Interrupts | put waits while the queue is full, and take waits while it's empty.
+      is canceled: Interrupts
       is interrupted: Interrupts
     create: var queue = new BoundedQueue<String>(1)
     threads:
       C1: queue.take()
-      I: interrupt("C1")
+      T: interrupt("C1")
       P: queue.put("A")
       C2: queue.take()
   - about: One thread uses a queue that holds two items, and is interrupted when it waits.
@@ -104,7 +104,7 @@ programs:
   - about: The queue is full. P1 and P2 wait. C takes an item, and P1 is interrupted.
     promise:
       hangs: Interrupts
-      early: Interrupts | put waits while the queue is full, and take waits while it's empty.
+      is canceled: Interrupts
       is interrupted: Interrupts
     create: var queue = new BoundedQueue<String>(1); queue.put("A")
     threads:

@@ -32,6 +32,8 @@ words:
   '.*': call returns "$0"
 programs:
   - about: T1's task takes 10 ms, but its deadline is 5 ms. T2's task takes 3 ms.
+    promise:
+      'wrong: call returns "fast"': Independence
     except: [python, go]
     create: 'var deadline = new Deadline(); Callable<String> slow = () -> { try { Thread.sleep(10); print("finished"); } catch (InterruptedException e) { print("stopped"); } return "slow"; }'
     threads:

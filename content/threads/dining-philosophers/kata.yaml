@@ -32,6 +32,7 @@ programs:
       P2: 'table.dine(2, () -> { print("2 starts"); print("2 ends"); })'
   - about: Philosophers 0 and 2 aren't neighbors. They wait for each other while they eat.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     create: var table = new DiningTable(4); var both = new Phaser(2)
     threads:
@@ -63,6 +64,7 @@ programs:
     prints: 2 1
   - about: Philosophers 1 and 3 wait for 0. Then they wait for each other while they eat.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(4); var left = new Phaser(2); var right = new Phaser(2); var both = new Phaser(2)
@@ -73,6 +75,7 @@ programs:
     prints: 0 done done
   - about: Philosopher 0 eats, and 1 waits. Philosopher 3 sits next to neither, and eats at the same time as 0.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(5); var both = new Phaser(2)
@@ -83,6 +86,7 @@ programs:
     prints: done done done
   - about: Philosopher 0 eats, and 4 waits. Philosopher 2 sits next to neither, and eats at the same time as 0.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(5); var both = new Phaser(2)
@@ -93,6 +97,7 @@ programs:
     prints: done done done
   - about: Philosophers 1 and 5 eat, and their four neighbors wait. When 5 is done, 4 and 6 eat at the same time as 1.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     large: true
     except: [java]
@@ -129,6 +134,7 @@ programs:
     prints: (eater neighbor ){66}eater neighbor
   - about: While philosopher 0 eats at a table of 300, everyone but their neighbors eats, too.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(300); var both = new Phaser(2)
@@ -138,6 +144,7 @@ programs:
     prints: (eats ){296}eats
   - about: At a table of four, philosophers 1 and 3 wait for each other while they eat.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(4); var all = new Phaser(2)
@@ -147,6 +154,7 @@ programs:
     prints: (done ?){2}
   - about: At a table of five, philosophers 1 and 4 wait for each other while they eat.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(5); var all = new Phaser(2)
@@ -156,6 +164,7 @@ programs:
     prints: (done ?){2}
   - about: At a table of six, philosophers 1, 3 and 5 wait for each other while they eat.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(6); var all = new Phaser(3)
@@ -166,6 +175,7 @@ programs:
     prints: (done ?){3}
   - about: At a table of 34, all 17 even-numbered philosophers wait for each other while they eat.
     promise:
+      Endless + has a barrier: Concurrency
       hangs: Concurrency | Progress
     large: true
     create: var table = new DiningTable(34); var all = new Phaser(17)

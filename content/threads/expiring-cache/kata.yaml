@@ -12,7 +12,6 @@ promises:
   instead of None: Expiry
   instead of 0, false: Expiry
   'missing: get finds nothing': Expiry
-  Missing await: Adds the value, or replaces the old one. | Returns the value, or null if there is none or it has expired.
   returns null: Fresh values
   returns None: Fresh values
   returns 0, false: Fresh values

@@ -16,7 +16,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: 'game.number(n -> print("" + n))'
     prints: fizz 4 buzz
   - about: Four threads count from 14 to 16.
@@ -24,13 +24,13 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: 'game.number(n -> print("" + n))'
     prints: 14 fizzbuzz 16
   - about: Four threads count from 13 to 15, so one of them prints the last word.
     create: var game = new FizzBuzz(13, 15)
     threads:
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
       Number: 'game.number(n -> print("" + n))'
@@ -40,7 +40,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: buzz fizz 7 8 fizz
   - about: The only number is 1.
@@ -49,7 +49,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: 1
   - about: The only number is 3.
@@ -58,7 +58,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: fizz
   - about: The only number is 10.
@@ -67,7 +67,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: buzz
   - about: The only number is 15.
@@ -76,7 +76,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: fizzbuzz
   - about: Four threads count from -16 to 6.
@@ -85,7 +85,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: -16 fizzbuzz -14 -13 fizz -11 buzz fizz -8 -7 fizz buzz -4 fizz -2 -1 fizzbuzz 1 2 fizz 4 buzz fizz
   - about: Four threads count from -2 to 0.
@@ -94,7 +94,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: -2 -1 fizzbuzz
   - about: Four threads count from 0 to 301.
@@ -103,7 +103,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: (fizzbuzz \d*1 \d*2 fizz \d*4 buzz fizz \d*7 \d*8 fizz buzz \d*1 fizz \d*3 \d*4 fizzbuzz \d*6 \d*7 fizz \d*9 buzz fizz \d*2 \d*3 fizz buzz \d*6 fizz \d*8 \d*9 ){10}fizzbuzz 301
   - about: Four threads count from 999,989 to 1,000,000.
@@ -112,7 +112,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: 999989 fizzbuzz 999991 999992 fizz 999994 buzz fizz 999997 999998 fizz buzz
   - about: The number thread waits, and the others start 12 seconds late.
@@ -121,7 +121,7 @@ programs:
     threads:
       Fizz: repeat(96, i -> pause(125)); game.fizz(() -> print("fizz"))
       Buzz: repeat(96, i -> pause(125)); game.buzz(() -> print("buzz"))
-      Both: repeat(96, i -> pause(125)); game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: repeat(96, i -> pause(125)); game.fizzBuzz(() -> print("fizzbuzz"))
       Number: game.number(n -> print("" + n))
     prints: buzz 11
   - about: Fizz waits, and the others start 12 seconds late.
@@ -130,7 +130,7 @@ programs:
     threads:
       Fizz: game.fizz(() -> print("fizz"))
       Buzz: repeat(96, i -> pause(125)); game.buzz(() -> print("buzz"))
-      Both: repeat(96, i -> pause(125)); game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: repeat(96, i -> pause(125)); game.fizzBuzz(() -> print("fizzbuzz"))
       Number: repeat(96, i -> pause(125)); game.number(n -> print("" + n))
     prints: buzz fizz
   - about: Buzz waits, and the others start 12 seconds late.
@@ -139,7 +139,7 @@ programs:
     threads:
       Fizz: repeat(96, i -> pause(125)); game.fizz(() -> print("fizz"))
       Buzz: game.buzz(() -> print("buzz"))
-      Both: repeat(96, i -> pause(125)); game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: repeat(96, i -> pause(125)); game.fizzBuzz(() -> print("fizzbuzz"))
       Number: repeat(96, i -> pause(125)); game.number(n -> print("" + n))
     prints: 4 buzz
   - about: The fizzbuzz thread waits, and the others start 12 seconds late.
@@ -148,7 +148,7 @@ programs:
     threads:
       Fizz: repeat(96, i -> pause(125)); game.fizz(() -> print("fizz"))
       Buzz: repeat(96, i -> pause(125)); game.buzz(() -> print("buzz"))
-      Both: game.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: game.fizzBuzz(() -> print("fizzbuzz"))
       Number: repeat(96, i -> pause(125)); game.number(n -> print("" + n))
     prints: 14 fizzbuzz
   - about: Number B waits for game b while four threads play game a.
@@ -158,7 +158,7 @@ programs:
     threads:
       Number B: b.number(n -> print("" + n))
       Fizz: a.fizz(() -> print("fizz")); done.arriveAndAwaitAdvance(); b.fizz(() -> print("fizz"))
-      Both: a.fizzBuzz(() -> print("fizzbuzz")); done.arriveAndAwaitAdvance(); b.fizzBuzz(() -> print("fizzbuzz"))
+      FizzBuzz: a.fizzBuzz(() -> print("fizzbuzz")); done.arriveAndAwaitAdvance(); b.fizzBuzz(() -> print("fizzbuzz"))
       Number A: a.number(n -> print("" + n))
       Buzz: a.buzz(() -> print("buzz")); done.arriveAndAwaitAdvance(); b.buzz(() -> print("buzz"))
     prints: fizz buzz 11

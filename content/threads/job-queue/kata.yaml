@@ -81,7 +81,6 @@ programs:
   - about: C1 waits and is interrupted. P puts A, and C2 takes it.
     promise:
       hangs: Interrupts in Java
-      early: Interrupts in Java | Waits while there is none.
       is interrupted: Interrupts in Java
     except: [python]
     create: var queue = new JobQueue<String>()
@@ -105,7 +104,7 @@ programs:
     create: var queue = new JobQueue<String>()
     pick: 3
     threads:
-      Both: queue.put("B"); queue.take()
+      PutTake: queue.put("B"); queue.take()
       Close: queue.close()
     afterwards: queue.close(); queue.take()
   - about: The queue holds one job. Two threads use it.
@@ -132,7 +131,7 @@ programs:
     create: var queue = new JobQueue<String>(); queue.put("A")
     pick: 2
     threads:
-      Both: queue.put("B"); queue.take()
+      PutTake: queue.put("B"); queue.take()
       Close: queue.close(); queue.take()
   - about: Three consumers wait. P puts two jobs and closes the queue.
     promise:

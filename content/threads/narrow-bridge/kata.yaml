@@ -56,6 +56,7 @@ programs:
     prints: E starts E ends W starts W ends|W starts W ends E starts E ends
   - about: E drives for 2 ms. Two cars wait on the other side. Then they drive at the same time.
     promise:
+      Endless + has a barrier: Traffic
       hangs: Traffic | Progress
     create: var bridge = new Bridge(); var both = new Phaser(2)
     threads:
@@ -131,6 +132,7 @@ programs:
     prints: E E E W
   - about: W1 waits for E, and then drives. W2 arrives later, and follows W1 onto the bridge.
     promise:
+      Endless + has a barrier: Traffic
       hangs: Traffic | Progress
     large: true
     create: var bridge = new Bridge(); var both = new Phaser(2)
@@ -186,6 +188,7 @@ programs:
     prints: W W W E
   - about: E1 waits for W, and then drives. E2 arrives later, and follows E1 onto the bridge.
     promise:
+      Endless + has a barrier: Traffic
       hangs: Traffic | Progress
     large: true
     create: var bridge = new Bridge(); var both = new Phaser(2)
@@ -196,6 +199,7 @@ programs:
     prints: W E E
   - about: E1 drives for 10 ms. Three cars line up going west, then two going east, then one going west.
     promise:
+      Endless + has a barrier: Traffic
       hangs: Traffic | Progress
     large: true
     create: var bridge = new Bridge(); var west = new Phaser(3); var east = new Phaser(2)
@@ -223,6 +227,7 @@ programs:
     prints: E1 W1 E2 W2
   - about: 18 cars are on the bridge at the same time. Then they all come back.
     promise:
+      Endless + has a barrier: Traffic
       hangs: Traffic | Progress
     large: true
     create: var bridge = new Bridge(); var all = new Phaser(18)

@@ -5,10 +5,11 @@ topics: [thread-pools, ordering]
 minutes: 20
 class: ParallelMap
 promises:
-  crashes: It waits for all of them, and returns the results in the order of the items.
+  crashes: The method waits for all of these calls, and returns the results in the order of the items.
   race: Data races
   Goroutine leak: Leaks in Go
-  hangs: Parallelism | It waits for all of them, and returns the results in the order of the items.
+  hangs + has a barrier: Parallelism
+  hangs: Parallelism | The method waits for all of these calls, and returns the results in the order of the items.
   'returns []': Completeness
   'null': Completeness
   'None': Completeness

@@ -115,6 +115,7 @@ programs:
     prints: (read ?|write written ?)+
   - about: Five readers wait for W. Then all of them read at the same time.
     promise:
+      Endless + has a barrier: Readers
       hangs: Readers | Progress
     large: true
     create: var lock = new SharedLock(); var all = new Phaser(5)
@@ -188,6 +189,7 @@ programs:
     afterwards: lock.lockWrite(); lock.unlockWrite()
   - about: 130 threads read at the same time. Then T writes.
     promise:
+      Endless + has a barrier: Readers
       hangs: Readers | Progress
     except: [python, go]
     large: true

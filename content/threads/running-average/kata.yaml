@@ -52,7 +52,7 @@ programs:
     create: var average = new Average()
     pick: 2
     threads:
-      Both: average.add(48); average.get(); average.add(0)
+      AddGet: average.add(48); average.get(); average.add(0)
       Add: average.add(60); average.add(240)
       Get: average.get(); average.get()
     afterwards: average.get()

@@ -21,7 +21,7 @@ programs:
     threads:
       T1: bucket.tryTake()
       T2: bucket.tryTake()
-  - about: There are two tokens. T2 takes one, and another one after a second.
+  - about: There are two tokens. T1 asks for one. T2 moves the clock ahead a second, and asks for two.
     create: var time = new AtomicLong(); var bucket = new TokenBucket(2, 1000, () -> time.get())
     threads:
       T1: bucket.tryTake()

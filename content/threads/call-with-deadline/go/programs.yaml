@@ -1,5 +1,7 @@
 programs:
   - about: T1's task takes 10 ms, but its deadline is 5 ms. T2's task takes 3 ms.
+    promise:
+      'wrong: call returns "fast"': Independence
     create: 'deadline := NewDeadline(); slow := func(ctx context.Context) string { select { case <-time.After(10 * time.Millisecond): print("finished"); case <-ctx.Done(): print("stopped") }; return "slow" }; fast := func(context.Context) string { time.Sleep(3 * time.Millisecond); return "fast" }; call := func(task func(context.Context) string) { if value, ok := deadline.Call(task, 5 * time.Millisecond); ok { print(value) } else { print("late") } }'
     threads:
       T1: call(slow)

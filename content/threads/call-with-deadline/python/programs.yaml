@@ -1,5 +1,7 @@
 programs:
   - about: T1's task takes 10 ms, but its deadline is 5 ms. T2's task takes 3 ms.
+    promise:
+      'wrong: call returns "fast"': Independence
     create: |
       deadline = Deadline()
       def slow():

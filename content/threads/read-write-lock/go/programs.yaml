@@ -1,6 +1,7 @@
 programs:
   - about: 300 goroutines read at the same time. Then T writes.
     promise:
+      Endless + has a barrier: Readers
       hangs: Readers | Progress
     large: true
     create: 'lock := NewSharedLock(); all := newMeeting(301); read := func() { lock.LockRead(); all.Wait(); lock.UnlockRead() }'

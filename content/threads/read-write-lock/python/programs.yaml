@@ -1,6 +1,7 @@
 programs:
   - about: Forty threads read at the same time. Then T writes.
     promise:
+      Endless + has a barrier: Readers
       hangs: Readers | Progress
     large: true
     create: |

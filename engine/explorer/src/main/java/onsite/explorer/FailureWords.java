@@ -22,13 +22,19 @@ record FailureWords(String name, String happened, String should, String promise,
     private static final List<String> ORDINALS =
             List.of("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth");
     private static final int EARLIER_MAX = 4;
+    private static final String MISSING_AWAIT = "Missing await";
     private static final Pattern CALLBACK = Pattern.compile("->|lambda|func\\(");
     private static final Pattern PRINTED_CALL = Pattern.compile("print\\(([\\w.]+)\\(.*");
+    private static final Pattern REPEATED_CALL =
+            Pattern.compile(
+                    "repeat\\(\\d+, (?:\\w+ ->|lambda \\w+:|func\\([\\w ]+\\) \\{) ([\\w.]+\\([^()]*\\))(?: })?\\)");
     private static final Pattern HELPER = Pattern.compile("(pause|print|interrupt)\\(.*");
 
     /// @param facts the fields of an explorer's other lines, by their first one: `printed` and
     ///   `expected` have words; `blamed` has a thread, the index of its call, and the results that
-    ///   the call could have had; `earlier` has thread, index and result of each call before it
+    ///   the call could have had; `earlier` has thread, index and result of each call before it;
+    ///   `unawaited` has the line and name of a call that lacks `await`; for `meetings`, see
+    ///   [Waiting]
     static FailureWords of(
             Kata.Program program,
             String bug,
@@ -36,38 +42,86 @@ record FailureWords(String name, String happened, String should, String promise,
             Map<String, List<String>> facts,
             List<Step> steps,
             List<Stuck> stuck) {
-        List<String> printed = facts.get("printed");
-        if (printed != null) {
-            List<String> expected = facts.getOrDefault("expected", List.of());
-            var output = new WrongOutput(program, printed, expected, steps);
+        Optional<WrongOutput> output =
+                Optional.ofNullable(facts.get("printed"))
+                        .map(printed ->
+                                new WrongOutput(
+                                        program,
+                                        printed,
+                                        facts.getOrDefault("expected", List.of()),
+                                        steps));
+        List<String> unawaited = facts.getOrDefault("unawaited", List.of());
+        String cause = unawaited.isEmpty() ? "" : " " + MISSING_AWAIT;
+        if (bug.equals("Wrong output")) {
+            WrongOutput wrong = output.orElseThrow();
             return new FailureWords(
-                    bug,
-                    output.happened(),
-                    output.should(),
-                    program.promises().broken(bug, output.symptom()).orElse(""),
-                    output.steps());
+                            bug,
+                            wrong.happened(),
+                            wrong.should(),
+                            program.promises().broken(bug, wrong.symptom() + cause).orElse(""),
+                            wrong.steps())
+                    .causedBy(unawaited);
         }
         Optional<Call> blamed =
                 Optional.ofNullable(facts.get("blamed")).map(fact -> Call.of(program, fact));
-        String happened = blamed.map(call -> call.numberedIn(sentence)).orElse(sentence);
+        String told = blamed.map(call -> withInterrupt(sentence, call, steps)).orElse(sentence);
+        String happened = blamed.map(call -> call.numberedIn(told)).orElse(told);
         String name = bug;
-        String symptom = sentence;
+        String symptom = told + cause;
         if (!stuck.isEmpty()) {
-            var waiting = new Waiting(steps, stuck);
+            var waiting = new Waiting(steps, stuck, facts.getOrDefault("meetings", List.of()));
             name = bug.equals("Endless wait") && waiting.missesSignal() ? "Lost wake-up" : bug;
             happened += waiting.evidence(name);
             symptom += blamed.map(call -> " " + call.text()).orElse("");
+            symptom += waiting.meetings().isEmpty() ? "" : " has a barrier";
+        }
+        if (output.isPresent() && output.get().hasWrongWord()) {
+            happened +=
+                    " The output is wrong, too. "
+                            + output.get().happened()
+                            + " "
+                            + output.get().should();
+            symptom += " output is wrong";
         }
         if (program.prints().isEmpty()) {
             boolean crashes = bug.equals("Exception") || bug.equals("Panic");
             happened += earlier(program, facts.getOrDefault("earlier", List.of()), crashes);
         }
         return new FailureWords(
-                name,
-                happened,
-                should(bug, sentence, blamed),
-                program.promises().broken(bug, symptom).orElse(""),
-                steps);
+                        name,
+                        happened,
+                        should(bug, told, blamed),
+                        program.promises().broken(bug, symptom).orElse(""),
+                        steps)
+                .causedBy(unawaited);
+    }
+
+    /// Puts a missing `await`, if there is one, before its effect.
+    private FailureWords causedBy(List<String> unawaited) {
+        if (unawaited.isEmpty()) {
+            return this;
+        }
+        String cause =
+                "Line %s calls %s without await, so it never runs. "
+                        .formatted(unawaited.getFirst(), unawaited.getLast());
+        return new FailureWords(MISSING_AWAIT, cause + happened, should, promise, steps);
+    }
+
+    /// An interrupted call should throw rather than wait.
+    private static String withInterrupt(String sentence, Call call, List<Step> steps) {
+        if (call.index > 0) {
+            return sentence; // an earlier call may have consumed the interrupt
+        }
+        List<String> events = steps.stream().map(Step::what).toList();
+        String waits = ", but it should wait.";
+        if (events.contains("interrupts " + call.thread)) {
+            return sentence.replace(
+                    waits, " after it is interrupted, but it should throw InterruptedException.");
+        }
+        return events.contains("cancels " + call.thread)
+                ? sentence.replace(
+                        waits, " after it is canceled, but it should raise CancelledError.")
+                : sentence;
     }
 
     /// The last calls that returned, which decide what's right for the next one.
@@ -93,7 +147,6 @@ record FailureWords(String name, String happened, String should, String promise,
         return switch (bug) {
             case "Data race" -> "One of them should finish before the other starts.";
             case "Goroutine leak" -> "It should end once nobody needs it.";
-            case "Missing await" -> "The method should await it before it returns.";
             case "Blocked event loop" -> "It should use await to wait, so that the others can run.";
             case "Broken rule" -> "That should never happen.";
             case "Exception", "Panic" ->
@@ -135,6 +188,10 @@ record FailureWords(String name, String happened, String should, String promise,
             int open = call.indexOf('(');
             if (open <= 0 || !CALLBACK.matcher(call).find()) {
                 return call;
+            }
+            Matcher repeated = REPEATED_CALL.matcher(call);
+            if (repeated.matches()) {
+                return "repeated " + repeated.group(1);
             }
             Matcher printed = PRINTED_CALL.matcher(call);
             return (printed.matches() ? printed.group(1) : call.substring(0, open)) + "(…)";

@@ -85,6 +85,11 @@ final class WrongOutput {
         return fits ? pairs : List.of();
     }
 
+    /// False if the output only ends too soon.
+    boolean hasWrongWord() {
+        return right < printed.size();
+    }
+
     /// The first wrong event, and the one that should have come. Promises are chosen by this.
     String symptom() {
         List<String> next = next();
@@ -118,7 +123,9 @@ final class WrongOutput {
                                 + "\"";
         return before
                 + ". Then "
-                + (right == printed.size() ? "the threads finish" : prints(right, "the test"))
+                + (right == printed.size()
+                        ? "the test ends with output missing"
+                        : prints(right, "the test"))
                 + ".";
     }
 

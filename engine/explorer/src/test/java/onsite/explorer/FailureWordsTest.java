@@ -18,9 +18,12 @@ import onsite.exercise.Slug;
 import onsite.explorer.KataResult.Place;
 import onsite.explorer.KataResult.Step;
 import onsite.explorer.KataResult.Stuck;
+import onsite.explorer.KataResult.Variable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FailureWordsTest {
     private static final Map<Slug, Kata> KATAS = Katas.read(Fixture.content()).katas();
@@ -163,7 +166,8 @@ class FailureWordsTest {
         FailureWords words = ofOutput("ping-pong", 0, "A:ping,B:pong", "ping,pong,ping,pong");
 
         assertThat(words.happened())
-                .isEqualTo("The output so far is \"ping, pong\". Then the threads finish.");
+                .isEqualTo(
+                        "The output so far is \"ping, pong\". Then the test ends with output missing.");
         assertThat(words.should()).isEqualTo("Expected at that point: \"ping\".");
         assertThat(words.promise()).startsWith("Progress: ");
     }
@@ -184,6 +188,65 @@ class FailureWordsTest {
         assertThat(woken.name()).isEqualTo("Endless wait");
         assertThat(woken.happened()).endsWith("C woke up, but went back to waiting.");
         assertThat(ofWaiting("waits to send to slots").name()).isEqualTo("Endless wait");
+    }
+
+    @Test
+    void anotherCallersResultBreaksIndependence() {
+        FailureWords words =
+                ofOutput(
+                        "call-with-deadline",
+                        0,
+                        "T2:Optional[fast],T1:Optional[fast]",
+                        "Optional[fast],stopped,Optional.empty");
+
+        assertThat(words.promise()).startsWith("Independence: ");
+    }
+
+    @Test
+    void aLostUpdateNamesBothThreadsAndTheVariable() {
+        var count = Optional.of(new Variable("count", "1"));
+        var steps =
+                List.of(
+                        new Step("A", LINE, "reads count: 1", count),
+                        new Step("B", LINE, "writes count: 1", count),
+                        new Step("A", LINE, "writes count: 1", count));
+
+        assertThat(new Waiting(steps, List.of(), List.of()).evidence("Lost update"))
+                .isEqualTo(" A overwrote what B had just written to count.");
+    }
+
+    @Test
+    void aHangSaysWhatEachThreadWaitsFor() {
+        var stuck = List.of(new Stuck("T", LINE, "join", Optional.empty()));
+
+        assertThat(
+                        new Waiting(List.of(), stuck, List.of("A", "0", "3", "B", "0", "3"))
+                                .evidence("Endless wait"))
+                .contains(
+                        "T got stuck waiting for another thread's work.",
+                        "once 3 threads reach it, but only A and B got there.");
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    parallel-map  | PYTHON | python/broken/too-few-threads.py       | Parallelism     | but only Thread 1 got there
+                    parallel-map  | JAVA   | broken/pool-never-grows.java           | Parallelism     | threads reach it, but only
+                    parallel-map  | GO     | go/broken/two-at-a-time.go             | Parallelism     | threads reach it, but only
+                    sliding-window | GO    | go/broken/check-then-act.go            | Limit           | unlocks mu
+                    lru-cache     | JAVA   | broken/read-lock.java                  | Data races      | even get changes it
+                    token-bucket  | PYTHON | python/broken/asyncio_missing-await.py | No waste        | returns False instead of True
+                    barrier       | GO     | go/broken/tokens-for-anybody.go        | Synchronization | to tokens
+                    bounded-queue | JAVA   | broken/interrupt-swallowed.java        | Interrupts      | should throw InterruptedException
+                    semaphore     | GO     | go/broken/room-for-1000.go             | The number      | repeated permits.Release()
+                    """)
+    void aVerdictNamesOnePromiseAndItsEvidence(
+            String slug, Language language, String file, String promise, String evidence)
+            throws Exception {
+        assertThat(judged(slug, language, file)).contains("Broken promise: \"" + promise, evidence);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Phaser;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -58,11 +59,37 @@ final class Diagnosis {
                                                 && specification.couldReturn(run, worker.call))
                         .toList();
         if (!stuck.isEmpty()) {
-            return stuck(run, stuck)
-                    .with(blamed(run, Objects.requireNonNull(stuck.getFirst().call)));
+            Finding finding = stuck(run, stuck);
+            var facts = new ArrayList<>(blamed(run, Objects.requireNonNull(stuck.getFirst().call)));
+            facts.add(meetings(run));
+            if (prints != null && !run.execution().printed.isEmpty()) {
+                facts.addAll(Finding.output(run.execution().printed, specification.output()));
+            }
+            return finding.with(facts);
         }
         return new Finding("Wrong output", "", run, List.of())
                 .with(Finding.output(run.execution().printed, specification.output()));
+    }
+
+    /// The fact that lists the threads that wait at a barrier of the test.
+    private static List<String> meetings(Program.Run run) {
+        var fact = new ArrayList<>(List.of("meetings"));
+        var barriers = new ArrayList<Phaser>();
+        for (Worker worker : run.execution().workers) {
+            if (!worker.finished
+                    && worker.target instanceof Phaser barrier
+                    && worker.action.equals("arriveAndAwaitAdvance")
+                    && barrier.getArrivedParties() > 0
+                    && worker.where.startsWith(Program.CLASS)) {
+                barriers.add(barrier);
+                fact.addAll(
+                        List.of(
+                                worker.name,
+                                "" + barriers.indexOf(barrier),
+                                "" + barrier.getRegisteredParties()));
+            }
+        }
+        return fact;
     }
 
     /// The fact that says which call went wrong, and what it could have returned.

@@ -147,7 +147,10 @@ final class Exploration {
                         + " at the same time. Only one thread may use "
                         + (type.matches("[AEIOU].*") ? "an " : "a ")
                         + type
-                        + " at a time.",
+                        + " at a time."
+                        + (Use.reorders(race.first().location().owner())
+                                ? " This one is in access order, so even get changes it."
+                                : ""),
                 run,
                 List.of());
     }

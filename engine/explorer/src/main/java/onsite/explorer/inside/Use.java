@@ -74,7 +74,7 @@ enum Use {
     }
 
     /// Whether reading changes it: a `LinkedHashMap` can keep its entries in the order of access.
-    private static boolean reorders(Object object) {
+    static boolean reorders(Object object) {
         if (!(object instanceof LinkedHashMap<?, ?>)) {
             return false;
         }

@@ -102,12 +102,33 @@ func (d *diagnosis) explain(o *outcome) *finding {
 	}
 	if len(stuck) > 0 {
 		d.blame(o, stuck[0].call)
+		o.facts = append(o.facts, o.execution.meetings())
+		if d.prints != nil && len(o.execution.printed) > 0 {
+			d.noteOutput(o)
+		}
 		return o.explainStuck(stuck)
 	}
+	d.noteOutput(o)
+	return &finding{"Wrong output", "", o, nil}
+}
+
+func (d *diagnosis) noteOutput(o *outcome) {
 	right := perform(d.specification.reference, newExecution(&search{}, newContention(), false), nil)
 	current = o.execution
-	o.facts = outputFacts(o.execution.printed, right.execution.printed)
-	return &finding{"Wrong output", "", o, nil}
+	o.facts = append(o.facts, outputFacts(o.execution.printed, right.execution.printed)...)
+}
+
+// meetings is the fact that lists the goroutines that wait at a barrier of the test.
+func (x *execution) meetings() []string {
+	fact := []string{"meetings"}
+	var seen []*onsiteMeeting
+	for _, each := range x.workers {
+		if m := each.meeting; m != nil {
+			seen = append(seen, m)
+			fact = append(fact, each.name, fmt.Sprint(indexOf(seen, m)), fmt.Sprint(m.size))
+		}
+	}
+	return fact
 }
 
 // outputFacts are the facts about wrong output, which Report puts into words.

@@ -50,6 +50,8 @@ type worker struct {
 	panics       int            // in progress
 	panicked     int            // the step in which the last one began
 	culprit      unsafe.Pointer // the object to blame for a panic
+
+	meeting *onsiteMeeting // where it waits, if that is a barrier of the test
 }
 
 func (w *worker) isRunnable() bool {

@@ -216,6 +216,8 @@ func (m *onsiteMeeting) Wait() {
 		m.arrived = 0
 		m.round++
 	}
+	x.me.meeting = m
 	x.block(func() bool { return m.round > round }, "meeting", nil, 0)
+	x.me.meeting = nil
 	x.me.acquire(m.clock)
 }

@@ -90,6 +90,11 @@ func relevant(events []event, stuck []*worker) []event {
 		if each.target != nil {
 			uses(each.target.address(), each)
 		}
+		for _, waiting := range each.operations {
+			if waiting.on != nil {
+				uses(waiting.on.name, each)
+			}
+		}
 	}
 	for _, each := range events {
 		if each.location != nil {
@@ -115,18 +120,25 @@ func relevant(events []event, stuck []*worker) []event {
 }
 
 // withUnlocks adds where a goroutine that panics let others in before, and who unlocked what it
-// can't unlock.
+// can't unlock. Without a panic, it adds where a goroutine let others in before its next step.
 func (x *execution) withUnlocks(events []event) []event {
 	last := len(events) - 1
-	if last < 0 || !events[last].isPanic {
+	if last < 0 {
 		return events
 	}
 	end, before := events[last], 0
 	var kept []event
 	for i, each := range events {
 		for _, unlock := range x.unlocks {
-			matters := unlock.location == end.location || unlock.worker == end.worker && isTaken(events[i:], unlock)
-			if matters && before <= unlock.order && unlock.order < each.order {
+			if unlock.order < before || each.order <= unlock.order {
+				continue
+			}
+			letsIn := isTaken(events[i:], unlock)
+			matters := letsIn && actsAgain(events[i:], unlock.worker)
+			if end.isPanic {
+				matters = unlock.location == end.location || unlock.worker == end.worker && letsIn
+			}
+			if matters {
 				kept = append(kept, unlock)
 			}
 		}
@@ -134,6 +146,16 @@ func (x *execution) withUnlocks(events []event) []event {
 		before = each.order
 	}
 	return kept
+}
+
+// actsAgain tells whether a goroutine uses anything shared in these events.
+func actsAgain(events []event, w *worker) bool {
+	for _, each := range events {
+		if each.worker == w && each.location != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // isTaken tells whether the next one to lock something is somebody else.

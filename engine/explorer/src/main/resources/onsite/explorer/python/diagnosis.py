@@ -142,10 +142,12 @@ class Diagnosis:
 
     def explain(self, run):
         """Names the bug of a traced run that is wrong."""
-        if run.execution.unawaited:
-            line, name = run.execution.unawaited[0]
-            sentence = f"Line {line} calls {name} without await, so it never runs."
-            return Finding("Missing await", sentence, run)
+        causes = [("unawaited", *each) for each in run.execution.unawaited[:1]]
+        finding = self._symptom(run)
+        finding.facts += causes
+        return finding
+
+    def _symptom(self, run):
         if run.execution.blocked:
             return _blocked(run, run.execution.blocked)
         if run.execution.livelocked:
@@ -164,11 +166,17 @@ class Diagnosis:
             if self._prints or self._specification.possible(run, worker.call)
         ]
         if stuck:
-            return self._blaming(_stuck(run, stuck), stuck[0].call)
+            finding = self._blaming(_stuck(run, stuck), stuck[0].call)
+            finding.facts.append(("meetings", *_meetings(run)))
+            if self._prints and run.execution.printed:
+                finding.facts += self._output(run)
+            return finding
         finding = Finding("Wrong output", "", run)
-        expected = self._specification.output()
-        finding.facts = [("printed", *run.execution.printed), ("expected", *expected)]
+        finding.facts = self._output(run)
         return finding
+
+    def _output(self, run):
+        return [("printed", *run.execution.printed), ("expected", *self._specification.output())]
 
     def _blaming(self, finding, call):
         """Adds which call went wrong, and what it could have returned."""
@@ -214,6 +222,12 @@ class Diagnosis:
         return Finding(
             "Lost update" if _loses_update(run) else "Wrong result", name + sentence, run
         )
+
+
+def _meetings(run):
+    for number, (meeting, waiting) in enumerate(run.execution.meetings.items()):
+        for worker in waiting:
+            yield from (worker.name, number, meeting.parties)
 
 
 def holder(worker):

@@ -163,6 +163,7 @@ class Execution:
         self.progress = Progress()
         self.livelocked = []  # the threads that keep each other busy
         self.blocked = None  # the task that stops the event loop
+        self.meetings = {}  # the workers that wait at each barrier of the test
         self.unawaited = []  # line and name of calls whose await is missing
         # Two moments with the same version have the same shared state.
         self.version = 0
@@ -456,6 +457,13 @@ class Execution:
     def name(self, thing, name):
         """Remembers what the source calls an object."""
         self.names.setdefault(id(thing), (name, thing))
+
+    def arrive(self, meeting):
+        """Remembers who waits at a barrier of the test."""
+        waiting = self.meetings.setdefault(meeting, [])
+        waiting.append(self.me)
+        if len(waiting) == meeting.parties:
+            waiting.clear()
 
     def name_of(self, thing):
         return self.names.get(id(thing), ("", None))[0]

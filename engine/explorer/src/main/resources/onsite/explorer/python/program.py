@@ -186,7 +186,7 @@ def _functions(run):
         "fail": fail,
         "must_forget": must_forget,
         "interrupt": lambda _: None,  # the reference is only asked about calls that aren't
-        "Meeting": standins.Barrier,
+        "Meeting": standins.Meeting,
         "AtomicLong": AtomicLong,
         "CompletableFuture": Promise,
     }

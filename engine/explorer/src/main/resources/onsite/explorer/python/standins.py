@@ -269,7 +269,7 @@ class Barrier(Shared):
             raise BrokenBarrierError
         index, mine = self.n_waiting, self._round
         self.n_waiting += 1
-        self._tell("waits at")
+        self._arrive()
         if self.n_waiting == self.parties:
             if self._action:
                 self._action()
@@ -284,6 +284,17 @@ class Barrier(Shared):
                 _run().changed()
                 raise BrokenBarrierError
         return index
+
+    def _arrive(self):
+        self._tell("waits at" if _run().name_of(self) else "waits at a barrier")
+
+
+class Meeting(Barrier):
+    """A barrier of the test."""
+
+    def _arrive(self):
+        _run().arrive(self)
+        _run().tell(f"reaches the test's barrier ({self.n_waiting} of {self.parties})")
 
 
 class Thread(Shared):

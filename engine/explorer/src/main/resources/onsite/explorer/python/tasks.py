@@ -560,12 +560,13 @@ def _functions(run):
 
     class Meeting:
         def __init__(self, parties):
-            self._parties = parties
+            self.parties = parties
             self._came = 0
 
         async def wait(self):
             self._came += 1
-            everyone = -(-self._came // self._parties) * self._parties
+            run.arrive(self)
+            everyone = -(-self._came // self.parties) * self.parties
             await run.arrival("wait", lambda: self._came >= everyone)
 
     class Promise(program.Promise):
