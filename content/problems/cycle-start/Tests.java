@@ -45,6 +45,7 @@ public final class Tests implements TestSuite {
                 (r, n) -> input(list(r.ints(n, -VALUE_MAX, VALUE_MAX))));
         suite.extreme(
                 "a cycle of 100,001 equal values after the head", cyclic(1, new int[100_002]));
+        suite.extreme("values that look like markers, without a cycle", list(markers()));
     }
 
     private static int[] upTo(int n) {
@@ -58,6 +59,13 @@ public final class Tests implements TestSuite {
 
     private static Input cycle(Rand r, int n, int start) {
         return input(cyclic(start, r.ints(n, -VALUE_MAX, VALUE_MAX)));
+    }
+
+    /// Values that a solution might write into visited nodes: small, round, or of one repeated digit.
+    private static int[] markers() {
+        return IntStream.rangeClosed(-VALUE_MAX, VALUE_MAX)
+                .filter(value -> Math.abs(value) <= 1_234 || Math.floorMod(value + 10, 5_000) <= 20 || value % 1_111 == 0 || value % 11_111 == 0 || value % 12_345 == 0)
+                .toArray();
     }
 
     static void valid(ListValue head) {

@@ -25,6 +25,14 @@ public final class Tests implements TestSuite {
         suite.edge(
                 "one other letter beside 64 times a", "a".repeat(64) + "b", "c" + "a".repeat(64));
         suite.edge("equal products of character codes", "cxnl", "ln");
+        collision(suite, "products, with a = 0", "djku", "efps");
+        collision(suite, "products, with a = 1", "cijt", "deor");
+        collision(suite, "products of character codes", "dfpuy", "chnwx");
+        collision(suite, "sums of one prime per letter", "kls", "ipq");
+        collision(suite, "sums of powers up to the fifth", "afgqrw", "bckmuv");
+        String factors = "abcdefgh".repeat(32);
+        collision(suite, "products that overflow to 0", factors + "kls", factors + "ipq");
+        suite.edge("one Java hash code for letters in order", "afjkllnuvwzz", "fffimnorrxyz");
         suite.random(
                 "two letters",
                 40,
@@ -51,6 +59,14 @@ public final class Tests implements TestSuite {
             s.setCharAt(r.between(0, s.length() - 1), letters.charAt(r.between(0, 25)));
         }
         return input(s.toString(), new StringBuilder(p).reverse().toString());
+    }
+
+    /// Both words have the same sum of letters and of their squares. Doubling them makes any XOR
+    /// equal, and adding the alphabet makes their sets equal.
+    private static void collision(Suite suite, String equal, String one, String other) {
+        String all = "abcdefghijklmnopqrstuvwxyz";
+        suite.edge("equal sums and " + equal, one, other);
+        suite.edge("equal sets, XORs, sums, and " + equal, one + one + all, other + other + all);
     }
 
     static void valid(String s, String p) {

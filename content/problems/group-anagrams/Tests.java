@@ -73,6 +73,11 @@ public final class Tests implements TestSuite {
                 "bcehilno",
                 "pmkjgfda");
         words(suite, "equal lengths, with counts that carry over", carries());
+        collision(suite, "products, with a = 0", "djku", "efps");
+        collision(suite, "products, with a = 1", "cijt", "deor");
+        collision(suite, "products of character codes", "dfpuy", "chnwx");
+        collision(suite, "sums of one prime per letter", "kls", "ipq");
+        collision(suite, "sums of powers up to the fifth", "afgqrw", "bckmuv");
         suite.random("two letters", 60, r -> input((Object) r.words(r.between(1, 12), 0, 4, "ab")));
         suite.random(
                 "three letters", 20, r -> input((Object) r.words(r.between(20, 50), 1, 4, "abc")));
@@ -111,11 +116,11 @@ public final class Tests implements TestSuite {
         return words;
     }
 
-    /// Pairs of equal length whose counts make the same number in some base.
+    /// Words of equal length whose counts make the same number in some base.
     private static String[] carries() {
         return IntStream.range(2, LENGTH_MAX)
                 .boxed()
-                .flatMap(n -> Stream.of("a".repeat(n) + "c", "b".repeat(n + 1)))
+                .flatMap(n -> Stream.of("a".repeat(n) + "c", "a" + "c".repeat(n), "b".repeat(n + 1)))
                 .toArray(String[]::new);
     }
 
@@ -132,6 +137,14 @@ public final class Tests implements TestSuite {
                 .filter(letters -> letters[0] <= letters[1] && letters[1] <= letters[2])
                 .map(letters -> new String(letters, 0, 3))
                 .toArray(String[]::new);
+    }
+
+    /// Both words have the same sum of letters and of their squares. Doubling them makes any XOR
+    /// equal, and adding the alphabet makes their sets equal.
+    private static void collision(Suite suite, String equal, String one, String other) {
+        String all = "abcdefghijklmnopqrstuvwxyz";
+        words(suite, "equal sums and " + equal, one, other);
+        words(suite, "equal sets, XORs, sums, and " + equal, one + one + all, other + other + all);
     }
 
     static void valid(String[] words) {
@@ -161,10 +174,22 @@ public final class Tests implements TestSuite {
         for (List<String> group : actual) {
             List<String> sorted = sorted(group);
             require(seen.add(sorted), "the answer contains the group " + sorted + " twice");
-            require(missing.remove(sorted), group + " isn't a complete group of anagrams");
+            if (!missing.remove(sorted)) {
+                requireAnagrams(group);
+                require(false, group + " isn't a complete group of anagrams");
+            }
         }
         for (List<String> group : expected) {
             require(!missing.contains(sorted(group)), "the group " + group + " is missing");
+        }
+    }
+
+    private static void requireAnagrams(List<String> group) {
+        for (String word : group) {
+            String first = group.getFirst();
+            require(
+                    Arrays.equals(first.chars().sorted().toArray(), word.chars().sorted().toArray()),
+                    "'" + first + "' and '" + word + "' are in the same group but aren't anagrams");
         }
     }
 

@@ -43,6 +43,7 @@ public final class Tests implements TestSuite {
                 doubling(NODES_MAX / 16, 5),
                 (r, n) -> input(cyclic(n / 2, r.ints(n, -VALUE_MAX, VALUE_MAX))));
         suite.extreme("100,002 equal values without a cycle", list(new int[100_002]));
+        suite.extreme("values that look like markers, without a cycle", list(markers()));
     }
 
     private static int[] upTo(int n) {
@@ -52,6 +53,13 @@ public final class Tests implements TestSuite {
     private static Input chain(Rand r, int n, int bound) {
         int[] values = r.ints(n, -bound, bound);
         return input(r.chance(0.5) ? list(values) : cyclic(r.between(0, n - 1), values));
+    }
+
+    /// Values that a solution might write into visited nodes: small, round, or of one repeated digit.
+    private static int[] markers() {
+        return IntStream.rangeClosed(-VALUE_MAX, VALUE_MAX)
+                .filter(value -> Math.abs(value) <= 1_234 || Math.floorMod(value + 10, 5_000) <= 20 || value % 1_111 == 0 || value % 11_111 == 0 || value % 12_345 == 0)
+                .toArray();
     }
 
     static void valid(ListValue head) {

@@ -37,6 +37,17 @@ public final class Tests implements TestSuite {
         suite.edge("the first partition is needed", ints(9, 1, 2, 6));
         suite.edge("the largest total", ints(SUM_MAX / 2, SUM_MAX / 2));
         suite.edge("the largest partition", ints(SUM_MAX));
+        int[][] repeats = {
+            {8, 1, 10, 10, 10, 1, 10, 8, 8, 1, 1},
+            {1, 1, 8, 8, 10, 1, 10, 10, 10, 1, 8},
+            {13, 13, 11, 11, 11, 11, 3, 3, 3, 3},
+            {3, 3, 3, 3, 11, 11, 11, 11, 13, 13},
+            {3, 13, 9, 9, 9, 13, 9, 13, 9, 3}
+        };
+        for (int i = 0; i < repeats.length; i++) {
+            suite.edge("the same size and sum recur at another index " + (i + 1), repeats[i]);
+        }
+        suite.random("copies of three sizes", 60, Tests::copies);
         suite.random("small sizes", 60, r -> input(r.ints(r.between(2, 7), 1, 9)));
         suite.random("few, larger sizes", 25, r -> input(r.ints(r.between(3, 6), 1, 15)));
         suite.random("more sizes", 40, r -> input(r.ints(r.between(8, 14), 1, 30)));
@@ -90,6 +101,13 @@ public final class Tests implements TestSuite {
 
     private static int[] twoSizes(int smaller, int larger) {
         return IntStream.range(0, smaller + larger).map(i -> i < smaller ? 99 : 100).toArray();
+    }
+
+    private static Input copies(Rand r) {
+        int[] sizes = r.distinctInts(3, 1, 15);
+        int[] nums = IntStream.range(0, r.between(8, 13)).map(i -> r.pick(sizes)).toArray();
+        nums[0] += Arrays.stream(nums).sum() % 2;
+        return input(nums);
     }
 
     static void valid(int[] nums) {

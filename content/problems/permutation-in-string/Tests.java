@@ -36,6 +36,16 @@ public final class Tests implements TestSuite {
         for (int base : ints(2, 4, 8, 10, 16, 26, 31, 32, 256)) {
             suite.edge("counts that look alike as digits in base " + base, carried(base));
         }
+        collision(suite, "products, with a = 0", "djku", "efps");
+        collision(suite, "products, with a = 1", "cijt", "deor");
+        collision(suite, "products of character codes", "dfpuy", "chnwx");
+        collision(suite, "sums of one prime per letter", "kls", "ipq");
+        collision(suite, "sums of powers up to the fifth", "afgqrw", "bckmuv");
+        String factors = "abcdefgh".repeat(32);
+        collision(suite, "products that overflow to 0", factors + "kls", factors + "ipq");
+        suite.edge("one Java hash code for letters in order", "afjkllnuvwzz", "fffimnorrxyz");
+        String run = "b".repeat(298);
+        suite.edge("counts that look alike as digits in any base below 300", run + "bb", "a".repeat(299) + "c" + run + "c".repeat(299) + "a" + run);
         suite.random("two letters", 50, r -> search(r, r.between(1, 6), r.between(1, 12), "ab"));
         suite.random("three letters", 50, r -> search(r, r.between(2, 6), r.between(5, 25), "xyz"));
         suite.random(
@@ -80,6 +90,14 @@ public final class Tests implements TestSuite {
         changed[0] = r.word(1, letters);
         r.shuffle(changed);
         return input(pattern, r.word(5, letters) + String.join("", changed) + r.word(2, letters));
+    }
+
+    /// Both words have the same sum of letters and of their squares. Doubling them makes any XOR
+    /// equal, and adding the alphabet makes their sets equal.
+    private static void collision(Suite suite, String equal, String one, String other) {
+        String all = "abcdefghijklmnopqrstuvwxyz";
+        suite.edge("equal sums and " + equal, one, other);
+        suite.edge("equal sets, XORs, sums, and " + equal, one + one + all, other + other + all);
     }
 
     static void valid(String pattern, String text) {

@@ -36,6 +36,15 @@ public final class Tests implements TestSuite {
         for (int exponent = 3; exponent <= 28; exponent++) {
             suite.edge("the power with exponent " + exponent, 1L << exponent);
         }
+        for (int exponent = 3; exponent <= 29; exponent++) {
+            long power = 1L << exponent;
+            suite.edge("one below " + power, power - 1);
+            suite.edge("one above " + power, power + 1);
+            suite.edge("two below " + power, power - 2);
+            suite.edge("two above " + power, power + 2);
+            suite.edge("three times " + power, 3 * power);
+            suite.edge("minus " + power, -power);
+        }
         suite.random("small numbers", 20, r -> input((long) r.between(-5, 40)));
         suite.random("powers", 20, r -> input(1L << r.between(0, 62)));
         suite.random(

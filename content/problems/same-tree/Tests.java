@@ -3,6 +3,7 @@ import static onsite.tests.Values.*;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -42,22 +43,15 @@ public final class Tests implements TestSuite {
                 "the last of 80 nodes differs",
                 zigzag(80, depth -> depth),
                 zigzag(80, depth -> Math.min(depth, 78)));
-        suite.edge("a child with value 0 on different sides", tree(1, 0), tree(1, null, 0));
-        suite.edge("a child with value -1 on different sides", tree(1, -1), tree(1, null, -1));
         suite.edge(
                 "only the 70th of 80 nodes differs",
                 leftChain(80, depth -> 1),
                 leftChain(80, depth -> depth == 69 ? 2 : 1));
-        suite.edge(
-                "the largest value on different sides",
-                tree(1, VALUE_MAX),
-                tree(1, null, VALUE_MAX));
-        suite.edge(
-                "the smallest value on different sides",
-                tree(1, -VALUE_MAX),
-                tree(1, null, -VALUE_MAX));
         suite.edge("values that differ by 256", tree(1, 2, 3), tree(1, 2, 259));
         suite.edge("different values with the same hash code", tree(1, 0), tree(0, 31));
+        for (int value : markers()) {
+            suite.edge("a child with value " + value + " on different sides", tree(1, value), tree(1, null, value));
+        }
         suite.random(
                 "small trees",
                 40,
@@ -126,6 +120,16 @@ public final class Tests implements TestSuite {
         return input(
                 filledTree(n, i -> values[i]),
                 filledTree(n, i -> values[i == at[0] ? at[1] : i == at[1] ? at[0] : i]));
+    }
+
+    /// Values that a solution might write for a missing child.
+    private static int[] markers() {
+        return IntStream.concat(
+                        IntStream.rangeClosed(0, 11),
+                        IntStream.of(20, '#', 42, 50, 69, 99, 100, 101, 111, 123, 200, 500, 999, 1_000, 1_001, 1_111, 1_234, 5_000, 9_999, VALUE_MAX))
+                .flatMap(value -> IntStream.of(value, -value))
+                .distinct()
+                .toArray();
     }
 
     static void valid(TreeValue p, TreeValue q) {

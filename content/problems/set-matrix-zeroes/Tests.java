@@ -69,6 +69,7 @@ public final class Tests implements TestSuite {
                 (r, n) -> matrix(r, 100, n / 100, 20.0 / n));
         suite.extreme("two long columns, one with many zeros", tall(70_000));
         suite.extreme("two long rows, one with many zeros", wide(70_000));
+        suite.extreme("small numbers and memorable ones stay", memorable());
     }
 
     /// The whole input is one argument.
@@ -112,6 +113,31 @@ public final class Tests implements TestSuite {
         int[][] matrix = new int[2][columns];
         Arrays.fill(matrix[0], 1);
         Arrays.setAll(matrix[1], column -> column % 3 / 2);
+        return given(matrix);
+    }
+
+    /// More possible markers, in rows of 50. Only an extra row and column contain a zero.
+    private static Input memorable() {
+        var values = IntStream.builder();
+        IntStream.rangeClosed(1, 1_100).forEach(values);
+        IntStream.range(0, 128).forEach(i -> values.add(Integer.MAX_VALUE - i));
+        IntStream.rangeClosed(11, 30).forEach(i -> values.add(1 << i).add((1 << i) - 1));
+        for (int power = 1_000; power <= 100_000_000; power *= 10) {
+            for (int digit = 1; digit <= 9; digit++) {
+                values.add(digit * power).add(10 * power / 9 * digit).add(10 * power + digit);
+            }
+            for (int digits : ints(123_456_789, 987_654_321, 696_969_696, 214_748_364)) {
+                values.add(digits / (100_000_000 / power));
+            }
+        }
+        values.add(998_244_353).add(0x3f3f3f3f).add(2_000_000_000).add(1_234_567_890);
+        int[] all = values.build().flatMap(value -> IntStream.of(value, -value)).toArray();
+        int[][] matrix = new int[all.length / 50 + 2][51];
+        for (int row = 0; row < matrix.length; row++) {
+            int start = 50 * row;
+            Arrays.setAll(matrix[row], column -> all[(start + column) % all.length]);
+        }
+        matrix[matrix.length - 1][50] = 0;
         return given(matrix);
     }
 

@@ -67,6 +67,14 @@ public final class Tests implements TestSuite {
                 "right chains with two values exchanged",
                 rightChain(512, depth -> thueMorse(depth, 0)),
                 rightChain(512, depth -> thueMorse(depth, 1)));
+        for (int value : markers()) {
+            suite.edge("a child with value " + value + " on different sides", tree(1, value), tree(1, null, value));
+        }
+        for (int node = 2; node <= 7; node++) {
+            for (int child : ints(2 * node, 2 * node + 1)) {
+                suite.edge("node " + child + " replaces its parent", filledTree(15, i -> i + 1), promoted(child));
+            }
+        }
         suite.random(
                 "small trees",
                 50,
@@ -159,6 +167,31 @@ public final class Tests implements TestSuite {
         r.shuffle(nodes);
         Collections.swap(levels, nodes[0], nodes[1]);
         return input(tree, new TreeValue(levels));
+    }
+
+    /// Values that a solution might write for a missing child.
+    private static int[] markers() {
+        return IntStream.concat(
+                        IntStream.rangeClosed(0, 11),
+                        IntStream.of(20, '#', 42, 50, 69, 99, 100, 101, 111, 123, 200, 500, 999, 1_000, 1_001, 1_111, 1_234, 5_000, 9_999, VALUE_MAX))
+                .flatMap(value -> IntStream.of(value, -value))
+                .distinct()
+                .toArray();
+    }
+
+    /// The full tree of the values 1 to 15, with the subtree of `child` in its parent's place.
+    private static TreeValue promoted(int child) {
+        List<Integer> levels = new ArrayList<>(List.of(1));
+        for (int i = 0; i < levels.size(); i++) {
+            Integer parent = levels.get(i);
+            if (parent != null) {
+                for (int node : ints(2 * parent, 2 * parent + 1)) {
+                    int value = node == child / 2 ? child : node;
+                    levels.add(value <= 15 ? value : null);
+                }
+            }
+        }
+        return new TreeValue(levels);
     }
 
     static void valid(TreeValue root, TreeValue subRoot) {

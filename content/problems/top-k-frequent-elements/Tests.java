@@ -47,7 +47,9 @@ public final class Tests implements TestSuite {
 
     /// Almost half of the elements repeat an earlier one, often the first. The others are random.
     private static Input large(Rand r, int n, int k) {
-        int[] nums = r.ints(n, -10_000, 10_000);
+        // The range grows with n, or a pass per distinct value would look linear.
+        int bound = Math.clamp(n / 10, 10, 10_000);
+        int[] nums = r.ints(n, -bound, bound);
         for (int i = 100; i < n; i++) {
             if (r.chance(0.45)) {
                 nums[i] = nums[r.chance(0.1) ? 0 : r.between(0, i - 1)];
@@ -114,9 +116,9 @@ public final class Tests implements TestSuite {
         int possible = total(expected, counts);
         require(
                 found == possible,
-                "these values appear "
-                        + found
-                        + " times in total, but the most frequent ones appear "
+                (k == 1 ? "this value appears " : "these values appear ")
+                        + (found == 1 ? "once" : found + " times")
+                        + (k == 1 ? ", but the most frequent one appears " : " in total, but the most frequent ones appear ")
                         + possible
                         + " times");
     }

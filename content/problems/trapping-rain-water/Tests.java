@@ -1,6 +1,7 @@
 import static onsite.tests.Values.*;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 public final class Tests implements TestSuite {
@@ -47,6 +48,7 @@ public final class Tests implements TestSuite {
         suite.scale("a slope", sizesUpTo(100_000), (r, n) -> input(slope(n)));
         suite.scale("one valley", sizesUpTo(100_000), Tests::valley);
         suite.extreme("almost two billion units of water", basin());
+        suite.extreme("three heights repeat", IntStream.range(0, 150_000).map(i -> i % 3).toArray());
     }
 
     private static int[] slope(int n) {

@@ -45,17 +45,25 @@ public final class Tests implements TestSuite {
                 "counts that agree in their lowest 16 bits",
                 "a".repeat(65_536),
                 "b".repeat(65_536));
-        for (int count : ints(2, 4, 8, 10, 16, 26, 31, 32, 256)) {
-            suite.edge(
-                    "one later letter makes up for " + count + " earlier ones",
-                    "a".repeat(count) + "c",
-                    "b".repeat(count + 1));
+        for (int base = 2; base <= 33; base++) {
+            carries(suite, base);
+        }
+        for (int base : ints(37, 41, 43, 47, 53, 61, 64, 97, 100, 101, 127, 128, 131, 256, 257)) {
+            carries(suite, base);
         }
         suite.edge(
                 "one other letter beside 64 times a", "a".repeat(64) + "b", "c" + "a".repeat(64));
         suite.edge("equal sums of codes, squares, and cubes", "bcehilno", "adfgjkmp");
         suite.edge("equal products of character codes", "cx", "ln");
         suite.edge("equal sets, and two counts are exchanged", "aaabbbbccccc", "aaaaabbbbccc");
+        collision(suite, "products, with a = 0", "djku", "efps");
+        collision(suite, "products, with a = 1", "cijt", "deor");
+        collision(suite, "products of character codes", "dfpuy", "chnwx");
+        collision(suite, "sums of one prime per letter", "kls", "ipq");
+        collision(suite, "sums of powers up to the fifth", "afgqrw", "bckmuv");
+        String factors = "abcdefgh".repeat(32);
+        collision(suite, "products that overflow to 0", factors + "kls", factors + "ipq");
+        suite.edge("one Java hash code for letters in order", "afjkllnuvwzz", "fffimnorrxyz");
         suite.random("few characters", 60, r -> pair(r, r.between(1, 8), "abz"));
         suite.random("more letters", 20, r -> pair(r, r.between(20, 60), "abcdevwxyz"));
         suite.random("more characters", 10, r -> pair(r, r.between(20, 60), "abcdeABC12"));
@@ -96,6 +104,21 @@ public final class Tests implements TestSuite {
             shuffled.setCharAt(j, kept);
         }
         return shuffled.toString();
+    }
+
+    /// Both words have the same sum of letters and of their squares. Doubling them makes any XOR
+    /// equal, and adding the alphabet makes their sets equal.
+    private static void collision(Suite suite, String equal, String one, String other) {
+        String all = "abcdefghijklmnopqrstuvwxyz";
+        suite.edge("equal sums and " + equal, one, other);
+        suite.edge("equal sets, XORs, sums, and " + equal, one + one + all, other + other + all);
+    }
+
+    /// If counts are the digits of one number, in either order, a carry makes two strings match.
+    private static void carries(Suite suite, int base) {
+        String middle = "b".repeat(base + 1);
+        suite.edge("one later letter makes up for " + base + " earlier ones", "a".repeat(base) + "c", middle);
+        suite.edge("one earlier letter makes up for " + base + " later ones", "a" + "c".repeat(base), middle);
     }
 
     static void valid(String first, String second) {

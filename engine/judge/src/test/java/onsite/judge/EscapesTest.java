@@ -10,8 +10,10 @@ import onsite.exercise.Language;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Wrong and slow programs that pass all of a package's own tests.
+/// Wrong and slow programs that Onsite once accepted.
 @Tag("long")
 class EscapesTest {
     private static final Path FOLDER = Path.of("src/test/resources/onsite/judge/escapes");
@@ -49,6 +51,27 @@ class EscapesTest {
     @Test
     void bucketsAreTooSlowWhenWordsShareAPrefix() throws IOException {
         Judgement judgement = judged("word-dictionary", Language.JAVA, "buckets-by-beginning");
+
+        assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "happy-number, GO, stops-at-a-partial-sum",
+        "partition-equal-subset, PYTHON, memo-by-value",
+        "same-tree, PYTHON, null-as-minus-ten",
+        "valid-anagram, GO, xor-and-squares",
+        "valid-anagram, JAVA, sum-and-product",
+        "valid-anagram, JAVA, counts-in-base-29"
+    })
+    void aMistakeThatRandomInputsMissIsFound(String slug, Language language, String name)
+            throws IOException {
+        assertThat(judged(slug, language, name).verdict()).isEqualTo(Verdict.WRONG_ANSWER);
+    }
+
+    @Test
+    void scanningAheadIsTooSlowWhenTwoValuesAlternate() throws IOException {
+        Judgement judgement = judged("next-warmer", Language.JAVA, "reuses-an-equal-neighbor");
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
     }
