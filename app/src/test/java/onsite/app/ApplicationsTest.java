@@ -540,7 +540,7 @@ class ApplicationsTest {
 
     @Test
     void thePagesForImportsStateTheirLimitsAndTakeCards() throws Exception {
-        assertThat(body("/applications/import")).contains("Up to 5 MB and 10,000 rows");
+        assertThat(body("/applications/import")).contains("Up to 5 MB and 100,000 rows");
         for (String large : List.of("x".repeat(5_000_001), ",".repeat(5_300_000))) {
             assertThat(api.form("/applications/import", Map.of("table", large)).body())
                     .contains("larger than 5 MB, the limit for a table");

@@ -32,7 +32,7 @@ import onsite.catalog.text.Wording;
 public final class ApplicationTable {
     public static final SizeLimit SIZE =
             new SizeLimit(5, "a table", "Split it into smaller files.");
-    public static final int ROWS_MAX = 10_000;
+    public static final int ROWS_MAX = 100_000;
     private static final int COLUMNS_MAX = 200;
     private static final String NO_STATUS = "(empty)";
 
@@ -203,23 +203,14 @@ public final class ApplicationTable {
         line.read(status, problems::add)
                 .ifPresent(each ->
                         kept.merge(
-                                key(each.application()),
+                                key(each.application()) + " " + each.on(),
                                 new Kept(row, each, line.hasDate()),
-                                this::newer));
+                                this::skipRepetition));
     }
 
-    /// People apply again after a rejection, and the later application is the one they track.
-    private Kept newer(Kept first, Kept second) {
-        boolean replaces =
-                second.hasDate()
-                        && (!first.hasDate() || second.listed().on().isAfter(first.listed().on()));
-        Kept newer = replaces ? second : first;
-        skip(
-                (replaces ? first : second).row(),
-                "line "
-                        + newer.row().line()
-                        + " has the same company and role. To add both, rename one role");
-        return newer;
+    private Kept skipRepetition(Kept first, Kept second) {
+        skip(second.row(), "line " + first.row().line() + " has the same company, role and date");
+        return first;
     }
 
     private void complain(Row row, String sentence) {

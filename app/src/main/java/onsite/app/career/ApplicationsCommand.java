@@ -57,7 +57,7 @@ public final class ApplicationsCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description =
                     "a tracker's export, a spreadsheet or a Markdown table, of up to 5 MB and"
-                            + " 10,000 rows")
+                            + " 100,000 rows")
     private Path file = Path.of("");
 
     @Option(

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -151,20 +152,18 @@ public final class Applications {
             ZoneId zone,
             Instant now,
             RandomGenerator random) {
-        Set<String> there = new HashSet<>();
-        var batches = new Batches(store, person, row -> after(row).map(key).ifPresent(there::add));
-        all(zone).forEach(each -> there.add(key.apply(each.now())));
+        Set<String> addedMeanwhile = new HashSet<>();
+        var batches =
+                new Batches(
+                        store, person, row -> after(row).map(key).ifPresent(addedMeanwhile::add));
         List<Listed> added = new ArrayList<>();
-        for (Listed each : all) {
+        for (Listed each : missing(all, key, zone)) {
             String name = key.apply(each.application());
-            if (there.contains(name)) {
-                continue;
-            }
             List<Row> rows = rows(SubmissionId.next(now, random), each, now);
             batches.add(
                     rows.stream().mapToInt(row -> String.valueOf(row.body()).length()).sum(),
                     (_, statements) -> {
-                        if (!there.contains(name)) {
+                        if (!addedMeanwhile.contains(name)) {
                             rows.forEach(row -> batches.insert(statements, row));
                             added.add(each);
                         }
@@ -172,6 +171,32 @@ public final class Applications {
         }
         batches.write();
         return added;
+    }
+
+    /// People apply for the same job again, so each stored application accounts for only one in the
+    /// list: the one with its date, or else the first that's left. Repeating an interrupted import
+    /// therefore adds exactly the rest.
+    private List<Listed> missing(List<Listed> all, Function<Application, String> key, ZoneId zone) {
+        Map<String, List<LocalDate>> stored = new HashMap<>();
+        Function<Application, List<LocalDate>> dates =
+                job -> stored.computeIfAbsent(key.apply(job), _ -> new ArrayList<>());
+        all(zone).forEach(each -> dates.apply(each.now()).add(each.changes().getFirst().on()));
+        List<Listed> unmatched = new ArrayList<>();
+        for (Listed each : all) {
+            if (!dates.apply(each.application()).remove(each.on())) {
+                unmatched.add(each);
+            }
+        }
+        List<Listed> missing = new ArrayList<>();
+        for (Listed each : unmatched) {
+            List<LocalDate> left = dates.apply(each.application());
+            if (left.isEmpty()) {
+                missing.add(each);
+            } else {
+                left.removeLast();
+            }
+        }
+        return missing;
     }
 
     /// Empty unless the row is a change of an application.

@@ -273,9 +273,23 @@ class TrackersTest {
     }
 
     @Test
+    void anImportThatStoppedHalfwayAddsTheRestWhenItIsRepeated() throws IOException {
+        String header = "Company,Role,Applied\n";
+        String first = "Acme,Backend,2026-03-01\n";
+        String again = "Acme,Backend,2026-11-01\n";
+        run(header + first);
+        run(header + again + first);
+        run(header + first + again + again);
+
+        assertThat(stored())
+                .map(each -> each.since().toString())
+                .containsExactlyInAnyOrder("2026-03-01", "2026-11-01");
+    }
+
+    @Test
     void aRefusalSaysTheLimit() throws IOException {
         Ran.assertRefused(run("x".repeat(5_000_001)), "larger than 5 MB, the limit for a table");
-        Ran.assertRefused(run("Company\n" + "Acme\n".repeat(10_001)), "The limit is 10,000 rows");
+        Ran.assertRefused(run("Company\n" + "Acme\n".repeat(100_001)), "The limit is 100,000 rows");
     }
 
     @Test
@@ -349,11 +363,12 @@ class TrackersTest {
     }
 
     @Test
-    void theLaterOfTwoApplicationsForARoleIsAdded() throws IOException {
+    void applyingAgainIsAnotherApplicationButARepeatedLineIsNot() throws IOException {
         String text = "Company,Applied,Status\nAcme,Mar 3,Rejected\nAcme,Dec 3,Onsite\n";
-        assertThat(read(text)).containsExactly("Acme onsite 2026-12-03");
-        assertThat(run(text, "--dry-run").out())
-                .contains("Skipped line 2", "line 3 has the same", "Found 1 application.");
+        assertThat(read(text))
+                .containsExactly("Acme rejected 2026-03-03", "Acme onsite 2026-12-03");
+        assertThat(run(text + "Acme,Dec 3,Onsite\n", "--dry-run").out())
+                .contains("Skipped line 4", "line 3 has the same", "Found 2 applications.");
     }
 
     @Test
