@@ -197,8 +197,10 @@ final class Conclusion {
     }
 
     private String exceeded(long cpuMicros) {
-        return "%s of CPU time; the limit is %s"
-                .formatted(seconds(cpuMicros), seconds(cpuLimit.toNanos() / 1_000));
+        String used = seconds(cpuMicros);
+        String limit = seconds(cpuLimit.toNanos() / 1_000);
+        return "%s%s of CPU time; the limit is %s"
+                .formatted(used.equals(limit) ? "just over " : "", used, limit);
     }
 
     private static String seconds(long micros) {

@@ -11,6 +11,7 @@ import gc
 import heapq
 import itertools
 import json
+import operator
 import os
 import re
 import struct
@@ -94,7 +95,8 @@ def imported(name):
 class SortedKeyList:
     """What solutions use of sortedcontainers.SortedList: lists of bounded length, one after the other."""
 
-    LENGTH_MAX = 1_000
+    LENGTH_MAX = 4_000
+    LAST = operator.itemgetter(-1)
 
     def __init__(self, iterable=None, key=None):
         self.key = key
@@ -105,58 +107,73 @@ class SortedKeyList:
         size = self.LENGTH_MAX // 2
         self.parts = [values[i : i + size] for i in range(0, len(values), size)]
         self.length = len(values)
+        self.counts = None  # a Fenwick tree of the parts' lengths, built when an index is needed
+
+    def _counts(self):
+        if self.counts is None:
+            sums = [0, *itertools.accumulate(map(len, self.parts))]
+            self.counts = [total - sums[i & (i - 1)] for i, total in enumerate(sums)]
+        return self.counts
+
+    def _resize(self, part, change):
+        self.length += change
+        counts, i = self.counts or (), part + 1
+        while i < len(counts):
+            counts[i] += change
+            i += i & -i
 
     def _key(self, value):
         return value if self.key is None else self.key(value)
 
     def _place(self, key, search):
         """The part and the position in it, before or behind equal values."""
-        parts, low, high = self.parts, 0, len(self.parts)
-        while low < high:
-            middle = (low + high) // 2
-            last = self._key(parts[middle][-1])
-            if last < key or (search is bisect.bisect_right and not key < last):
-                low = middle + 1
-            else:
-                high = middle
-        if low == len(parts):
-            return low, 0
-        return low, search(parts[low], key) if self.key is None else search(parts[low], key, key=self.key)
+        parts = self.parts
+        part = search(parts, key, key=self.LAST if self.key is None else lambda values: self.key(values[-1]))
+        return part, search(parts[part], key, key=self.key) if part < len(parts) else 0
 
     def _index(self, part, place):
-        return sum(map(len, self.parts[:part])) + place
+        counts = self._counts()
+        while part:
+            place += counts[part]
+            part &= part - 1
+        return place
 
     def _at(self, index):
         if index < 0:
             index += self.length
         if not 0 <= index < self.length:
             raise IndexError("list index out of range")
-        for part, values in enumerate(self.parts):
-            if index < len(values):
-                return part, index
-            index -= len(values)
+        counts, part, parts = self._counts(), 0, len(self.parts)
+        step = 1 << parts.bit_length()
+        while step := step >> 1:
+            if part + step < parts and counts[part + step] <= index:
+                part += step
+                index -= counts[part]
+        return part, index
 
     def _drop(self, part, place):
         value = self.parts[part].pop(place)
         if not self.parts[part]:
             del self.parts[part]
-        self.length -= 1
+            self.counts = None
+        self._resize(part, -1)
         return value
 
     def add(self, value):
-        self.length += 1
         if not self.parts:
-            self.parts.append([value])
+            self._fill([value])
             return
         part, place = self._place(self._key(value), bisect.bisect_right)
         if part == len(self.parts):
             part, place = part - 1, len(self.parts[-1])
         values = self.parts[part]
         values.insert(place, value)
+        self._resize(part, 1)
         if len(values) > self.LENGTH_MAX:
             half = len(values) // 2
             self.parts.insert(part + 1, values[half:])
             del values[half:]
+            self.counts = None
 
     def update(self, iterable):
         values = list(iterable)
