@@ -61,10 +61,16 @@ public final class Tests implements TestSuite {
         return input(cyclic(start, r.ints(n, -VALUE_MAX, VALUE_MAX)));
     }
 
-    /// Values that a solution might write into visited nodes: small, round, or of one repeated digit.
+    /// Values that a solution might write into visited nodes: small, round, or of one repeated
+    /// digit.
     private static int[] markers() {
         return IntStream.rangeClosed(-VALUE_MAX, VALUE_MAX)
-                .filter(value -> Math.abs(value) <= 1_234 || Math.floorMod(value + 10, 5_000) <= 20 || value % 1_111 == 0 || value % 11_111 == 0 || value % 12_345 == 0)
+                .filter(value ->
+                        Math.abs(value) <= 1_234
+                                || Math.floorMod(value + 10, 5_000) <= 20
+                                || value % 1_111 == 0
+                                || value % 11_111 == 0
+                                || value % 12_345 == 0)
                 .toArray();
     }
 

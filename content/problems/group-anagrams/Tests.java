@@ -120,7 +120,8 @@ public final class Tests implements TestSuite {
     private static String[] carries() {
         return IntStream.range(2, LENGTH_MAX)
                 .boxed()
-                .flatMap(n -> Stream.of("a".repeat(n) + "c", "a" + "c".repeat(n), "b".repeat(n + 1)))
+                .flatMap(
+                        n -> Stream.of("a".repeat(n) + "c", "a" + "c".repeat(n), "b".repeat(n + 1)))
                 .toArray(String[]::new);
     }
 
@@ -188,7 +189,8 @@ public final class Tests implements TestSuite {
         for (String word : group) {
             String first = group.getFirst();
             require(
-                    Arrays.equals(first.chars().sorted().toArray(), word.chars().sorted().toArray()),
+                    Arrays.equals(
+                            first.chars().sorted().toArray(), word.chars().sorted().toArray()),
                     "'" + first + "' and '" + word + "' are in the same group but aren't anagrams");
         }
     }

@@ -24,7 +24,10 @@ public final class Tests implements TestSuite {
         for (int n = 11; n <= 162; n++) {
             suite.edge("the number " + n, n);
         }
-        suite.random("small digits", 150, r -> input(Integer.parseInt("1" + r.word(r.between(3, 9), "011123"))));
+        suite.random(
+                "small digits",
+                150,
+                r -> input(Integer.parseInt("1" + r.word(r.between(3, 9), "011123"))));
         suite.random("small numbers", 40, r -> input(r.between(1, 100)));
         suite.random("any number", 40, r -> input(r.between(1, Integer.MAX_VALUE)));
         suite.random("nine large digits", 40, r -> input(Integer.parseInt(r.word(9, "678999"))));

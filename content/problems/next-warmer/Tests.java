@@ -52,7 +52,9 @@ public final class Tests implements TestSuite {
         int[] level = new int[70_000];
         Arrays.fill(level, 30);
         suite.extreme("70,000 equal readings", level);
-        suite.extreme("two readings alternate", IntStream.range(0, READINGS_MAX).map(i -> 60 + i % 2).toArray());
+        suite.extreme(
+                "two readings alternate",
+                IntStream.range(0, READINGS_MAX).map(i -> 60 + i % 2).toArray());
     }
 
     private static int[] falling(int n) {

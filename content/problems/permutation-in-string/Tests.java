@@ -45,7 +45,10 @@ public final class Tests implements TestSuite {
         collision(suite, "products that overflow to 0", factors + "kls", factors + "ipq");
         suite.edge("one Java hash code for letters in order", "afjkllnuvwzz", "fffimnorrxyz");
         String run = "b".repeat(298);
-        suite.edge("counts that look alike as digits in any base below 300", run + "bb", "a".repeat(299) + "c" + run + "c".repeat(299) + "a" + run);
+        suite.edge(
+                "counts that look alike as digits in any base below 300",
+                run + "bb",
+                "a".repeat(299) + "c" + run + "c".repeat(299) + "a" + run);
         suite.random("two letters", 50, r -> search(r, r.between(1, 6), r.between(1, 12), "ab"));
         suite.random("three letters", 50, r -> search(r, r.between(2, 6), r.between(5, 25), "xyz"));
         suite.random(

@@ -21,7 +21,13 @@ public final class Tests implements TestSuite {
         suite.edge("the smallest palindrome", -2_147_447_412);
         suite.edge("nine nines", 999_999_999);
         suite.edge("a large number whose result fits", 2_147_483_641);
-        suite.random("many zeros and nines", 100, r -> input(Integer.parseInt(r.pick("1", "-1") + r.word(r.between(1, 9), "001299"))));
+        suite.random(
+                "many zeros and nines",
+                100,
+                r ->
+                        input(
+                                Integer.parseInt(
+                                        r.pick("1", "-1") + r.word(r.between(1, 9), "001299"))));
         suite.random("short numbers", 30, r -> input(r.between(-20_000, 20_000)));
         suite.random(
                 "ten digits",

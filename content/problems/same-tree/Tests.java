@@ -50,7 +50,10 @@ public final class Tests implements TestSuite {
         suite.edge("values that differ by 256", tree(1, 2, 3), tree(1, 2, 259));
         suite.edge("different values with the same hash code", tree(1, 0), tree(0, 31));
         for (int value : markers()) {
-            suite.edge("a child with value " + value + " on different sides", tree(1, value), tree(1, null, value));
+            suite.edge(
+                    "a child with value " + value + " on different sides",
+                    tree(1, value),
+                    tree(1, null, value));
         }
         suite.random(
                 "small trees",
@@ -126,7 +129,9 @@ public final class Tests implements TestSuite {
     private static int[] markers() {
         return IntStream.concat(
                         IntStream.rangeClosed(0, 11),
-                        IntStream.of(20, '#', 42, 50, 69, 99, 100, 101, 111, 123, 200, 500, 999, 1_000, 1_001, 1_111, 1_234, 5_000, 9_999, VALUE_MAX))
+                        IntStream.of(
+                                20, '#', 42, 50, 69, 99, 100, 101, 111, 123, 200, 500, 999, 1_000,
+                                1_001, 1_111, 1_234, 5_000, 9_999, VALUE_MAX))
                 .flatMap(value -> IntStream.of(value, -value))
                 .distinct()
                 .toArray();

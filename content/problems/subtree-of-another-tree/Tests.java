@@ -68,11 +68,17 @@ public final class Tests implements TestSuite {
                 rightChain(512, depth -> thueMorse(depth, 0)),
                 rightChain(512, depth -> thueMorse(depth, 1)));
         for (int value : markers()) {
-            suite.edge("a child with value " + value + " on different sides", tree(1, value), tree(1, null, value));
+            suite.edge(
+                    "a child with value " + value + " on different sides",
+                    tree(1, value),
+                    tree(1, null, value));
         }
         for (int node = 2; node <= 7; node++) {
             for (int child : ints(2 * node, 2 * node + 1)) {
-                suite.edge("node " + child + " replaces its parent", filledTree(15, i -> i + 1), promoted(child));
+                suite.edge(
+                        "node " + child + " replaces its parent",
+                        filledTree(15, i -> i + 1),
+                        promoted(child));
             }
         }
         suite.random(
@@ -173,7 +179,9 @@ public final class Tests implements TestSuite {
     private static int[] markers() {
         return IntStream.concat(
                         IntStream.rangeClosed(0, 11),
-                        IntStream.of(20, '#', 42, 50, 69, 99, 100, 101, 111, 123, 200, 500, 999, 1_000, 1_001, 1_111, 1_234, 5_000, 9_999, VALUE_MAX))
+                        IntStream.of(
+                                20, '#', 42, 50, 69, 99, 100, 101, 111, 123, 200, 500, 999, 1_000,
+                                1_001, 1_111, 1_234, 5_000, 9_999, VALUE_MAX))
                 .flatMap(value -> IntStream.of(value, -value))
                 .distinct()
                 .toArray();

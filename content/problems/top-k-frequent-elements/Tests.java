@@ -118,7 +118,9 @@ public final class Tests implements TestSuite {
                 found == possible,
                 (k == 1 ? "this value appears " : "these values appear ")
                         + (found == 1 ? "once" : found + " times")
-                        + (k == 1 ? ", but the most frequent one appears " : " in total, but the most frequent ones appear ")
+                        + (k == 1
+                                ? ", but the most frequent one appears "
+                                : " in total, but the most frequent ones appear ")
                         + possible
                         + " times");
     }

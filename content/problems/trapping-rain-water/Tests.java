@@ -48,7 +48,8 @@ public final class Tests implements TestSuite {
         suite.scale("a slope", sizesUpTo(100_000), (r, n) -> input(slope(n)));
         suite.scale("one valley", sizesUpTo(100_000), Tests::valley);
         suite.extreme("almost two billion units of water", basin());
-        suite.extreme("three heights repeat", IntStream.range(0, 150_000).map(i -> i % 3).toArray());
+        suite.extreme(
+                "three heights repeat", IntStream.range(0, 150_000).map(i -> i % 3).toArray());
     }
 
     private static int[] slope(int n) {

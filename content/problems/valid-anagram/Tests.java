@@ -117,8 +117,14 @@ public final class Tests implements TestSuite {
     /// If counts are the digits of one number, in either order, a carry makes two strings match.
     private static void carries(Suite suite, int base) {
         String middle = "b".repeat(base + 1);
-        suite.edge("one later letter makes up for " + base + " earlier ones", "a".repeat(base) + "c", middle);
-        suite.edge("one earlier letter makes up for " + base + " later ones", "a" + "c".repeat(base), middle);
+        suite.edge(
+                "one later letter makes up for " + base + " earlier ones",
+                "a".repeat(base) + "c",
+                middle);
+        suite.edge(
+                "one earlier letter makes up for " + base + " later ones",
+                "a" + "c".repeat(base),
+                middle);
     }
 
     static void valid(String first, String second) {

@@ -48,8 +48,14 @@ public final class Tests implements TestSuite {
         suite.scale("any order", sizesUpTo(200_000), Tests::anyOrder);
         suite.scale("all fall", sizesUpTo(200_000), (r, n) -> input(steps(n, -1), n / 2));
         suite.scale("all rise", sizesUpTo(200_000), (r, n) -> input(steps(n, 1), n / 2));
-        suite.extreme("three values repeat", IntStream.range(0, 150_000).map(i -> 2 - i % 3).toArray(), 75_000);
-        suite.extreme("every value in descending order, then a plateau", IntStream.range(0, OFFSETS_MAX).map(i -> Math.max(10_000 - i, -10_000)).toArray(), 180_000);
+        suite.extreme(
+                "three values repeat",
+                IntStream.range(0, 150_000).map(i -> 2 - i % 3).toArray(),
+                75_000);
+        suite.extreme(
+                "every value in descending order, then a plateau",
+                IntStream.range(0, OFFSETS_MAX).map(i -> Math.max(10_000 - i, -10_000)).toArray(),
+                180_000);
     }
 
     private static Input series(Rand r, int n, int bound) {
