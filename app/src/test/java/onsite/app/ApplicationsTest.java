@@ -380,6 +380,16 @@ class ApplicationsTest {
     }
 
     @Test
+    void thePlansInterviewKeepsItsUidWhenItMoves() throws Exception {
+        for (int edit = 1; edit <= 3; edit++) {
+            send("/plan", Map.of("date", in(10 + edit).toString(), "hours", "2"));
+
+            assertThat(body("/plan.ics"))
+                    .contains("UID:onsite-interview-" + in(11), "SEQUENCE:" + edit);
+        }
+    }
+
+    @Test
     void emailThatCanWaitIsNotTheNextStep() throws Exception {
         String stripe = apply("Stripe");
         assertThat(body(stripe)).contains("Check in with Stripe").doesNotContain("Write the email");

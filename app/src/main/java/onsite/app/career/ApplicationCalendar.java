@@ -11,12 +11,12 @@ import onsite.career.application.Tracked;
 final class ApplicationCalendar {
     private ApplicationCalendar() {}
 
-    static String of(Board board, Instant now) {
-        var calendar = new CalendarFile("Applications", now);
+    static String of(Board board, int revision, Instant now) {
+        var calendar = new CalendarFile("Applications", revision, now);
         for (Tracked application : board.all()) {
-            int number = 0;
-            for (FollowUp next : board.followUps(application)) {
-                number++;
+            for (var event : board.events(application).entrySet()) {
+                int number = event.getKey();
+                FollowUp next = event.getValue();
                 String id = "application-" + application.id() + (number == 1 ? "" : "-" + number);
                 String why = whyOnItsDay(board, next);
                 next.time()

@@ -133,7 +133,11 @@ public final class ApplicationPages implements Routes {
         Visit visit = house.visit(context);
         context.contentType("text/calendar; charset=utf-8")
                 .header("Content-Disposition", "attachment; filename=applications.ics")
-                .result(ApplicationCalendar.of(board(house, visit), house.now()));
+                .result(
+                        ApplicationCalendar.of(
+                                board(house, visit),
+                                visit.journal().applications().revision(),
+                                house.now()));
     }
 
     private void show(

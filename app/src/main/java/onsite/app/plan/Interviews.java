@@ -49,7 +49,8 @@ final class Interviews {
                     before.known(),
                     before.date().equals(date) ? before.startedOn() : today,
                     now,
-                    before.list());
+                    before.list(),
+                    before.firstDateOf(slug, date, today));
         }
 
         /// Such as `Google onsite`.

@@ -1,10 +1,12 @@
 package onsite.app.plan;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import onsite.app.store.Journal;
+import onsite.app.store.Kind;
+import onsite.app.store.StoredTarget;
 import onsite.app.web.CalendarFile;
 import onsite.career.application.Appointment;
 import onsite.career.application.FollowUp;
@@ -17,9 +19,10 @@ import onsite.coach.plan.Session;
 public final class PlanCalendar {
     private PlanCalendar() {}
 
-    /// @param made when the plan was made
-    static String of(Plan plan, FixedDates dates, Instant made) {
-        var calendar = new CalendarFile("Plan", made);
+    static String of(Plan plan, StoredTarget target, Journal journal, Planning planning) {
+        FixedDates dates = FixedDates.of(journal, planning);
+        int revision = journal.entries(Kind.TARGET).count() + journal.applications().revision();
+        var calendar = new CalendarFile("Plan", revision, planning.now());
         for (PlanDay day : plan.days()) {
             calendar.add(
                     "study-" + day.date(),
@@ -34,7 +37,7 @@ public final class PlanCalendar {
                             .collect(Collectors.joining("\n")));
         }
         LocalDate date = plan.target().date();
-        String id = "interview-" + date;
+        String id = "interview-" + target.originalDate();
         Optional<FollowUp> timed =
                 dates.on(date)
                         .filter(each ->

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import onsite.app.command.Surroundings;
+import onsite.app.store.Journal;
 import onsite.app.store.Kind;
 import onsite.app.store.Store;
 import onsite.app.store.StoredTarget;
@@ -94,12 +95,7 @@ public final class PlanCommand implements Callable<Integer> {
             StoredTarget target = read(planning, words, before);
             switch (planning.plan(target)) {
                 case PlanOutcome.Refused(String sentence) -> throw new BadInput(sentence);
-                case Plan plan ->
-                        show(
-                                plan,
-                                FixedDates.of(store.journal(), planning),
-                                planning,
-                                planning.progress(target));
+                case Plan plan -> show(plan, target, store.journal(), planning);
             }
         }
         return Exit.DONE;
@@ -113,17 +109,17 @@ public final class PlanCommand implements Callable<Integer> {
         }
     }
 
-    private void show(
-            Plan plan, FixedDates dates, Planning planning, Optional<ListProgress> progress) {
+    private void show(Plan plan, StoredTarget target, Journal journal, Planning planning) {
+        Optional<ListProgress> progress = planning.progress(target);
         var terminal = surroundings.terminal();
         if (calendar.equals("-")) {
-            terminal.out().print(PlanCalendar.of(plan, dates, planning.now()));
+            terminal.out().print(PlanCalendar.of(plan, target, journal, planning));
         } else if (!calendar.isEmpty()) {
-            write(plan, PlanCalendar.of(plan, dates, planning.now()));
+            write(plan, PlanCalendar.of(plan, target, journal, planning));
         } else if (json) {
             terminal.out().println(PlanJson.of(plan, progress));
         } else {
-            dates.lines().forEach(terminal.out()::println);
+            FixedDates.of(journal, planning).lines().forEach(terminal.out()::println);
             PlanText.print(plan, progress, terminal);
         }
     }

@@ -106,8 +106,7 @@ public final class PlanPages implements Routes {
                     visit.journal()
                             .entries(Kind.TARGET)
                             .only()
-                            .filter(before -> before.date().equals(read.date()))
-                            .map(before -> read.begunOn(before.startedOn()))
+                            .map(before -> read.replacing(before, plans.of(visit).today()))
                             .orElse(read));
         } catch (TargetWords.UnclearException e) {
             refuse(visit, context, TargetForm.typed(context, plans.of(visit)), e);
@@ -172,7 +171,7 @@ public final class PlanPages implements Routes {
                             .header("Content-Disposition", "attachment; filename=onsite.ics")
                             .result(
                                     PlanCalendar.of(
-                                            plan, lists.of(visit).fixed(), clock.instant()));
+                                            plan, target, visit.journal(), plans.of(visit)));
         }
     }
 

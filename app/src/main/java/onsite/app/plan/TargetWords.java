@@ -102,8 +102,9 @@ public record TargetWords(
             }
         }
         boolean sameDays = daysOff.isBlank() && before.isPresent();
+        var chosen = company(before, companies);
         return new StoredTarget(
-                company(before, companies),
+                chosen,
                 level(before),
                 on,
                 minutes(before),
@@ -113,7 +114,8 @@ public record TargetWords(
                 each(known, before.map(StoredTarget::known), word -> topic(word, topics)),
                 startedOn,
                 now,
-                list(before, lists));
+                list(before, lists),
+                before.flatMap(old -> old.firstDateOf(chosen, on, today)));
     }
 
     private Optional<String> list(Optional<StoredTarget> before, List<KnownList> lists) {

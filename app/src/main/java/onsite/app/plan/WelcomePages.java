@@ -200,7 +200,13 @@ public final class WelcomePages implements Routes {
     private void finish(Context context) {
         Visit visit = house.visit(context);
         try {
-            StoredTarget target = plans.of(visit).read(TargetForm.words(context), Optional.empty());
+            StoredTarget read = plans.of(visit).read(TargetForm.words(context), Optional.empty());
+            StoredTarget target =
+                    visit.journal()
+                            .entries(Kind.TARGET)
+                            .only()
+                            .map(before -> read.replacing(before, plans.of(visit).today()))
+                            .orElse(read);
             visit.journal().entries(Kind.TARGET).put(plans.of(visit).checked(target), target.at());
             context.redirect("/today", HttpStatus.SEE_OTHER);
         } catch (TargetWords.UnclearException e) {

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -17,6 +18,7 @@ import java.util.random.RandomGenerator;
 import onsite.app.store.EntryMerge.Row;
 import onsite.career.application.Application;
 import onsite.career.application.Board;
+import onsite.career.application.EventNumbers;
 import onsite.career.application.Letter;
 import onsite.career.application.Stage;
 import onsite.career.application.Tracked;
@@ -42,7 +44,24 @@ public final class Applications {
     /// @param sent the email that the person sent
     /// @param at identifies the change within its application
     /// @param on the day on which it happened, if they corrected it
-    record Entered(Application after, Optional<Letter> sent, Instant at, Optional<LocalDate> on) {}
+    /// @param events the [EventNumbers] of its dates; empty if they go by position
+    record Entered(
+            Application after,
+            Optional<Letter> sent,
+            Instant at,
+            Optional<LocalDate> on,
+            Optional<List<Integer>> events) {
+        Entered(Application after, Optional<Letter> sent, Instant at, Optional<LocalDate> on) {
+            this(after, sent, at, on, Optional.empty());
+        }
+
+        /// Ignores numbers that don't fit the dates, because people edit exports.
+        private List<Integer> numbers() {
+            return events.map(all -> all.stream().filter(Objects::nonNull).distinct().toList())
+                    .filter(all -> all.size() == after.dates().size())
+                    .orElseGet(() -> EventNumbers.byPosition(after));
+        }
+    }
 
     private static String id(SubmissionId application, Instant change) {
         return id(application.text(), change);
@@ -83,6 +102,11 @@ public final class Applications {
                 .get(today, () -> new Board(all(zone), today));
     }
 
+    /// Grows with every change to any application, and with every undo.
+    public int revision() {
+        return changes.count();
+    }
+
     private List<Tracked> tracked(ZoneId zone) {
         return entered().entrySet().stream()
                 .map(each -> new Tracked(each.getKey().text(), dated(each.getValue(), zone)))
@@ -97,7 +121,7 @@ public final class Applications {
         for (Entered each : entered.reversed()) {
             LocalDate said = each.on().orElse(LocalDate.ofInstant(each.at(), zone));
             LocalDate on = said.isAfter(latest) ? latest : said;
-            changes.add(new Change(each.after(), each.sent(), each.at(), on));
+            changes.add(new Change(each.after(), each.sent(), each.at(), on, each.numbers()));
             if (each.on().isPresent()) {
                 latest = on;
             }
@@ -110,12 +134,18 @@ public final class Applications {
     /// @param sent the email that the person sent, if that's the change
     public void add(SubmissionId id, Application after, Optional<Letter> sent, Instant now) {
         store.together(() -> {
+            Optional<Entered> last =
+                    changes.current(id.text() + "/").stream()
+                            .map(Entry::body)
+                            .max(Comparator.comparing(Entered::at));
             // Changes keep their order even if the clock was set back.
             Instant at =
-                    changes.current(id.text() + "/").stream()
-                            .map(last -> last.body().at().plusMillis(1))
-                            .reduce(now, (a, b) -> a.isAfter(b) ? a : b);
-            changes.put(id(id, at), new Entered(after, sent, at, Optional.empty()), at);
+                    last.map(each -> each.at().plusMillis(1)).filter(now::isBefore).orElse(now);
+            Optional<List<Integer>> events =
+                    last.map(each ->
+                            EventNumbers.after(
+                                    each.after().dates(), each.numbers(), after.dates()));
+            changes.put(id(id, at), new Entered(after, sent, at, Optional.empty(), events), at);
         });
     }
 
@@ -227,7 +257,12 @@ public final class Applications {
                 .ifPresent(each ->
                         changes.put(
                                 id(id, change),
-                                new Entered(each.after(), each.sent(), change, Optional.of(on)),
+                                new Entered(
+                                        each.after(),
+                                        each.sent(),
+                                        change,
+                                        Optional.of(on),
+                                        each.events()),
                                 now));
     }
 

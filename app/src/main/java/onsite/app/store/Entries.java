@@ -158,6 +158,16 @@ public final class Entries<T> {
         return store.cache().get(List.of(person, kind), this::readNewest);
     }
 
+    /// The number of rows. Unlike [#newest], it survives a move to another computer.
+    public int count() {
+        return store.read(handle ->
+                handle.createQuery("select count(*)" + OF)
+                        .bind("person", person.n())
+                        .bind("kind", kind.word())
+                        .mapTo(Integer.class)
+                        .one());
+    }
+
     private long readNewest() {
         return store.read(handle ->
                 handle.createQuery("select coalesce(max(n), 0)" + OF)

@@ -20,6 +20,7 @@ import onsite.exercise.interview.Level;
 /// @param startedOn the day on which they began to prepare for that date
 /// @param at when they said it
 /// @param list the id of a known list of problems to work through, such as `neetcode-150`
+/// @param firstDate of the interview, if it has moved since
 public record StoredTarget(
         Optional<Slug> company,
         Level level,
@@ -31,7 +32,8 @@ public record StoredTarget(
         SortedSet<String> known,
         LocalDate startedOn,
         Instant at,
-        Optional<String> list) {
+        Optional<String> list,
+        Optional<LocalDate> firstDate) {
 
     /// Without a list.
     public StoredTarget(
@@ -56,6 +58,7 @@ public record StoredTarget(
                 known,
                 startedOn,
                 at,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -69,8 +72,8 @@ public record StoredTarget(
         }
     }
 
-    /// For the same interview, for which they began to prepare earlier.
-    public StoredTarget begunOn(LocalDate day) {
+    /// Keeps when they began to prepare for this date, and what calendars know the interview by.
+    public StoredTarget replacing(StoredTarget before, LocalDate today) {
         return new StoredTarget(
                 company,
                 level,
@@ -80,9 +83,23 @@ public record StoredTarget(
                 datesOff,
                 languages,
                 known,
-                day,
+                before.date.equals(date) ? before.startedOn : startedOn,
                 at,
-                list);
+                list,
+                before.firstDateOf(company, date, today));
+    }
+
+    /// The date by which calendars know the interview, even after it moves.
+    public LocalDate originalDate() {
+        return firstDate.orElse(date);
+    }
+
+    /// The `firstDate` of the target that replaces this one. A new date is a new interview if this
+    /// one is over, or was with another company.
+    public Optional<LocalDate> firstDateOf(
+            Optional<Slug> nextCompany, LocalDate nextDate, LocalDate today) {
+        boolean moved = !date.isBefore(today) && (company.isEmpty() || company.equals(nextCompany));
+        return date.equals(nextDate) ? firstDate : Optional.of(originalDate()).filter(_ -> moved);
     }
 
     private static <T> SortedSet<T> copy(Collection<T> words) {

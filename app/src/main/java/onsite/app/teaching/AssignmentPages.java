@@ -143,7 +143,8 @@ public final class AssignmentPages implements Routes {
                         .map(StoredTarget::startedOn)
                         .orElse(course.today()),
                 house.now(),
-                plan.list());
+                plan.list(),
+                before.flatMap(own -> own.firstDateOf(plan.company(), due, course.today())));
     }
 
     private StoredTarget checked(StoredTarget stored) {

@@ -20,10 +20,13 @@ public final class CalendarFile {
     private static final int OCTETS_MAX = 75;
 
     private final ICalendar calendar = new ICalendar();
+    private final int revision;
     private final Instant made;
 
     /// @param name of what the events are about, such as `Plan`
-    public CalendarFile(String name, Instant made) {
+    /// @param revision must grow whenever somebody moves an event (RFC 5545 §3.8.7.4)
+    public CalendarFile(String name, int revision, Instant made) {
+        this.revision = revision;
         this.made = made;
         calendar.setProductId("-//Onsite//" + name + "//EN");
     }
@@ -54,12 +57,18 @@ public final class CalendarFile {
         event.setTransparency(!busy);
         event.setUid("onsite-" + id);
         event.setDateTimeStamp(Date.from(made));
-        event.setSummary(summary);
+        event.setSequence(revision);
+        event.setSummary(withoutControls(summary));
         if (!description.isEmpty()) {
-            event.setDescription(description);
+            event.setDescription(withoutControls(description));
         }
         calendar.addEvent(event);
         return event;
+    }
+
+    /// Text may have no control characters except tabs and line breaks (RFC 5545 §3.3.11).
+    private static String withoutControls(String text) {
+        return text.replaceAll("\\R", "\n").replaceAll("[\\p{Cc}&&[^\\t\\n]]", " ");
     }
 
     /// The file's contents.

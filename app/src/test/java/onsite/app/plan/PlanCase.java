@@ -151,7 +151,8 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
                 new TreeSet<>(),
                 MONDAY,
                 Instant.EPOCH,
-                list);
+                list,
+                Optional.empty());
     }
 
     static Exercise exercise(Session session) {

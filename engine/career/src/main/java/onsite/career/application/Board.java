@@ -112,6 +112,11 @@ public final class Board {
         return new FollowUpRules(this).of(application, role(application));
     }
 
+    /// The same, by their [EventNumbers].
+    public Map<Integer, FollowUp> events(Tracked application) {
+        return new FollowUpRules(this).numbered(application, role(application));
+    }
+
     /// Interviews and deadlines from today on, in order.
     public List<FollowUp> fixed() {
         return followUpsOf(scheduled)

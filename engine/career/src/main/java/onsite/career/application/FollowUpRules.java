@@ -1,7 +1,9 @@
 package onsite.career.application;
 
 import java.time.LocalDate;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import onsite.career.application.Appointment.Kind;
@@ -27,15 +29,44 @@ final class FollowUpRules {
     }
 
     List<FollowUp> of(Tracked each, String role) {
-        return all(each)
-                .map(next -> role.isEmpty() ? next : next.titled(next.title() + " (" + role + ")"))
-                .toList();
+        return all(each).map(next -> withRole(next, role)).toList();
+    }
+
+    /// The same follow-ups, each under the number of the date that it comes from.
+    Map<Integer, FollowUp> numbered(Tracked each, String role) {
+        Map<Integer, FollowUp> events = new LinkedHashMap<>();
+        List<Appointment> dates = each.now().dates();
+        if (dates.isEmpty() || !each.now().isOpen() || signedElsewhere(each)) {
+            of(each, role).forEach(only -> events.put(1, only));
+            return events;
+        }
+        List<Integer> numbers = each.changes().getLast().events();
+        int highest =
+                each.changes().stream()
+                        .flatMap(change -> change.events().stream())
+                        .reduce(0, Math::max);
+        for (int i = 0; i < dates.size(); i++) {
+            for (FollowUp next : appointment(each, dates.get(i)).toList()) {
+                // Asking for more time is a second event for the same deadline.
+                boolean extra = next.letter().equals(Optional.of(Letter.MORE_TIME));
+                events.put(extra ? ++highest : numbers.get(i), withRole(next, role));
+            }
+        }
+        return events;
+    }
+
+    private static FollowUp withRole(FollowUp next, String role) {
+        return role.isEmpty() ? next : next.titled(next.title() + " (" + role + ")");
+    }
+
+    private boolean signedElsewhere(Tracked each) {
+        return each.now().stage() != Stage.SIGNED && signed.isPresent();
     }
 
     private Stream<FollowUp> all(Tracked each) {
         Application now = each.now();
-        if (now.stage() != Stage.SIGNED && signed.isPresent()) {
-            return now.isOpen() ? goodbye(each, signed.get()).stream() : Stream.empty();
+        if (signedElsewhere(each)) {
+            return now.isOpen() ? goodbye(each, signed.orElseThrow()).stream() : Stream.empty();
         }
         return switch (now.outcome()) {
             case OPEN ->

@@ -17,7 +17,17 @@ public record Tracked(String id, List<Change> changes) {
     /// @param after what was known after the change
     /// @param sent the email that the candidate sent
     /// @param on the day on which it happened, where the candidate lives
-    public record Change(Application after, Optional<Letter> sent, Instant at, LocalDate on) {}
+    /// @param events the [EventNumbers] of its dates, in their order
+    public record Change(
+            Application after,
+            Optional<Letter> sent,
+            Instant at,
+            LocalDate on,
+            List<Integer> events) {
+        public Change {
+            events = List.copyOf(events);
+        }
+    }
 
     public Tracked {
         changes = List.copyOf(changes);

@@ -28,7 +28,13 @@ final class Applications {
 
     private void add(Application after, Optional<Letter> sent, LocalDate on) {
         now = after;
-        changes.add(new Change(after, sent, on.atStartOfDay().toInstant(ZoneOffset.UTC), on));
+        changes.add(
+                new Change(
+                        after,
+                        sent,
+                        on.atStartOfDay().toInstant(ZoneOffset.UTC),
+                        on,
+                        EventNumbers.byPosition(after)));
     }
 
     Applications at(Stage stage, int daysAgo) {
