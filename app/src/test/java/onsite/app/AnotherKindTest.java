@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
@@ -55,6 +54,7 @@ import onsite.app.web.Routes;
 import onsite.catalog.snapshot.Content;
 import onsite.catalog.yaml.Binder;
 import onsite.coach.memory.Rating;
+import onsite.coach.memory.StudyDay;
 import onsite.coach.mock.LoopDraw;
 import onsite.coach.mock.LoopRequest;
 import onsite.coach.mock.MockLoop;
@@ -292,7 +292,7 @@ class AnotherKindTest {
     @Test
     void itIsPlannedAndCountsForReadiness() throws Exception {
         api.post("/api/v1/submissions", body("toy:greeting", "python", "print('hey')"));
-        String date = LocalDate.now(ZoneId.systemDefault()).plusWeeks(8).toString();
+        String date = StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
         api.form("/plan", Map.of("date", date, "hours", "2", "level", "senior"));
 
         assertThat(api.get("/today").body()).contains("Say hello", "/toy/greeting");

@@ -30,7 +30,7 @@ class ApplicationsTest {
 
     @BeforeEach
     void start() throws Exception {
-        clock.set("2026-11-09T12:00:00Z");
+        clock.setLocal("2026-11-09T12:00");
         server = Server.start(RecordedPractice.surroundings(home, clock, System.out), 0);
         api = new ApiClient(server.address());
     }
@@ -271,7 +271,7 @@ class ApplicationsTest {
     void detailsChangedInAnotherTabAreNotReplacedUnseen() throws Exception {
         String acme = apply("Acme");
         String seen = body(acme).replaceFirst("(?s).*name=\"seen\" value=\"([0-9]+)\".*", "$1");
-        clock.set("2026-11-09T12:05:00Z");
+        clock.setLocal("2026-11-09T12:05");
         send(acme, Map.of("company", "Acme", "contact", "Dana", "seen", seen));
 
         HttpResponse<String> refused =

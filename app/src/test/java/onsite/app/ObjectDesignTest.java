@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.LocalDate;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import onsite.app.command.Surroundings;
+import onsite.coach.memory.StudyDay;
 import onsite.exercise.Slug;
 import onsite.objects.DesignStage;
 import onsite.objects.ObjectDesign;
@@ -182,7 +183,7 @@ class ObjectDesignTest {
                         "level",
                         "senior",
                         "date",
-                        LocalDate.now(ZoneId.systemDefault()).plusDays(30).toString(),
+                        StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusDays(30).toString(),
                         "hours",
                         "3");
         assertThat(api.form("/plan", target).statusCode()).isLessThan(400);

@@ -26,7 +26,7 @@ class OwnCardsTest {
 
     @BeforeEach
     void start() throws Exception {
-        clock.set("2026-11-09T12:00:00Z");
+        clock.setLocal("2026-11-09T12:00");
         server = Server.start(RecordedPractice.surroundings(home, clock, System.out), 0);
         api = new ApiClient(server.address());
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,6 +30,11 @@ public final class RecordedCandidate {
 
         void set(String moment) {
             ahead = Duration.between(Instant.now(), Instant.parse(moment));
+        }
+
+        /// Sets a time on this machine's wall clock, because noon in UTC is night in some zones.
+        void setLocal(String time) {
+            set(LocalDateTime.parse(time).atZone(ZoneId.systemDefault()).toInstant().toString());
         }
 
         public void pass(Duration time) {

@@ -6,7 +6,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +18,7 @@ import onsite.app.store.Kind;
 import onsite.app.store.Store;
 import onsite.career.story.Story;
 import onsite.coach.memory.Rating;
+import onsite.coach.memory.StudyDay;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Slug;
 import org.junit.jupiter.api.AfterAll;
@@ -152,7 +152,7 @@ class StoriesTest {
 
     @Test
     void principlesAreThoseOfTheCandidatesCompany() throws Exception {
-        String date = LocalDate.now(ZoneId.systemDefault()).plusWeeks(8).toString();
+        String date = StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
         api.form(
                 "/plan",
                 Map.of("company", "google", "date", date, "hours", "2", "level", "senior"));
@@ -186,7 +186,7 @@ class StoriesTest {
         assertThat(api.get("/story/" + id).body()).contains("Done once");
         assertThat(api.get("/questions").body()).contains("Your stories", "/story/" + id);
         assertThat(api.get("/search?q=yesterday").body()).contains("/story/" + id);
-        String date = LocalDate.now(ZoneId.systemDefault()).plusWeeks(8).toString();
+        String date = StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
         api.form("/plan", Map.of("date", date, "hours", "2", "level", "senior"));
         assertThat(api.get("/plan").body()).contains("/story/" + id);
     }

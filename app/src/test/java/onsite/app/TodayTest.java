@@ -39,7 +39,7 @@ class TodayTest {
 
     @BeforeEach
     void start() throws Exception {
-        clock.set("2026-11-09T12:00:00Z");
+        clock.setLocal("2026-11-09T12:00");
         surroundings = RecordedPractice.surroundings(home, clock, System.out);
         server = Server.start(surroundings, 0);
         api = new ApiClient(server.address());
@@ -199,6 +199,19 @@ class TodayTest {
 
         assertThat(list()).anyMatch(row -> row.matches("\\d+ cards done"));
         assertThat(api.get("/today").body()).contains("None due");
+    }
+
+    @Test
+    void theListLastsUntilFourInTheMorning() throws Exception {
+        interviewIn(8);
+        String problem = nextProblem();
+        clock.setLocal("2026-11-10T03:30");
+        solve(problem);
+        assertThat(list()).anyMatch(row -> row.endsWith(" done"));
+        assertThat(storedLists()).isZero();
+
+        clock.setLocal("2026-11-10T04:00:01");
+        assertThat(list()).isNotEmpty().noneMatch(row -> row.endsWith(" done"));
     }
 
     private void reviewAllCards() throws Exception {

@@ -10,9 +10,11 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.SelectOption;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.regex.Pattern;
+import onsite.coach.memory.StudyDay;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,7 +25,7 @@ final class PlanTest {
     @Test
     void targetBecomesACalendar(Stage stage) throws IOException {
         try (Visit visit = stage.visit().expectRefusals()) {
-            LocalDate today = LocalDate.now(ZoneId.systemDefault());
+            LocalDate today = StudyDay.of(Instant.now(), ZoneId.systemDefault());
             Page page = visit.open("/plan#target").page();
             page.getByLabel("Company").selectOption(new SelectOption().setValue("google"));
             page.getByLabel("Interview date").fill(today.minusDays(1).toString());

@@ -17,6 +17,7 @@ import onsite.coach.memory.Memory;
 import onsite.coach.memory.Phase;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.Scheduler;
+import onsite.coach.memory.StudyDay;
 import onsite.exercise.ExerciseId;
 import org.jdbi.v3.core.Handle;
 
@@ -112,7 +113,8 @@ record AnkiHistory(Map<String, List<Review>> cards, ZoneId zone) {
                 inDays
                         ? ChronoUnit.DAYS.between(
                                 LocalDate.ofInstant(created, zone),
-                                LocalDate.ofInstant(memory.due(), zone))
+                                StudyDay.of(memory.lastReview(), zone)
+                                        .plusDays(memory.interval().toDays()))
                         : memory.due().getEpochSecond(),
                 memory.phase() == Phase.LEARNING ? 0 : Math.max(1, memory.interval().toDays()),
                 FACTOR,

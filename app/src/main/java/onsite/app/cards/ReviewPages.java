@@ -178,7 +178,7 @@ public final class ReviewPages implements Routes {
 
     private void undo(Context context) {
         Visit visit = house.visit(context);
-        Optional<Done> last = visit.journal().done().lastCard();
+        Optional<Done> last = visit.journal().done().lastCard(house.now());
         last.ifPresent(done -> visit.journal().done().takeBack(done, house.now()));
         String place =
                 last.map(done -> done.exercise().slug())

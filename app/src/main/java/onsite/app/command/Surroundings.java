@@ -180,7 +180,8 @@ public record Surroundings(
                 new PastRounds(journal.sessions()),
                 Feature.exercises(features, everything, journal),
                 new Scheduler(Schedule.DEFAULT),
-                ZoneId.systemDefault());
+                ZoneId.systemDefault(),
+                clock);
     }
 
     private void requireProblems() {

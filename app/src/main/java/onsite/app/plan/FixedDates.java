@@ -20,7 +20,7 @@ public record FixedDates(List<FollowUp> all, LocalDate today) {
     }
 
     static FixedDates of(Journal journal, Planning planning) {
-        LocalDate today = planning.today();
+        LocalDate today = planning.date();
         return new FixedDates(journal.applications().board(planning.zone(), today).fixed(), today);
     }
 

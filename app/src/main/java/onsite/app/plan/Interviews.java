@@ -66,7 +66,7 @@ final class Interviews {
 
     /// After today, the earliest first.
     List<Interview> all() {
-        return applications.board(zone, planning.today()).scheduled().stream()
+        return applications.board(zone, planning.date()).scheduled().stream()
                 .flatMap(each -> interview(each).stream())
                 .sorted(Comparator.comparing(Interview::date))
                 .toList();
@@ -119,7 +119,7 @@ final class Interviews {
                                         "Your "
                                                 + each.name()
                                                 + " is "
-                                                + Dates.in(each.date(), planning.today())
+                                                + Dates.in(each.date(), planning.date())
                                                 + ".",
                                         each.application())));
     }

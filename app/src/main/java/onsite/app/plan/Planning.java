@@ -29,6 +29,7 @@ import onsite.catalog.guide.Roadmap;
 import onsite.catalog.interview.InterviewContent;
 import onsite.catalog.snapshot.Content;
 import onsite.coach.loop.Loop;
+import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.PlanCatalog;
 import onsite.coach.plan.PlanOutcome;
 import onsite.coach.plan.Planner;
@@ -103,7 +104,13 @@ public final class Planning {
         return clock.instant();
     }
 
+    /// The current [StudyDay].
     public LocalDate today() {
+        return StudyDay.of(clock.instant(), practice.zone());
+    }
+
+    /// The calendar's date, for interviews and deadlines. It's ahead of [#today] after midnight.
+    LocalDate date() {
         return LocalDate.ofInstant(clock.instant(), practice.zone());
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import onsite.app.practice.Exercises;
+import onsite.app.practice.Known;
 import onsite.app.practice.PracticeHistory;
 import onsite.app.practice.Remembered;
 import onsite.app.store.DayList;
@@ -34,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// What to do today. Onsite makes the list when the candidate first looks at it, and keeps it until
-/// midnight, so that they can finish it. Only a new target or interview changes it.
+/// 4 a.m., so that they can finish it. Only a new target or interview changes it.
 ///
 /// Thread-safe.
 public final class TodaysList {
@@ -99,12 +100,12 @@ public final class TodaysList {
     private List<FollowUp> due() {
         // Deadlines ahead are among the fixed dates.
         return board().due().stream()
-                .filter(each -> !each.isFixed() || each.on().isBefore(planning.today()))
+                .filter(each -> !each.isFixed() || each.on().isBefore(planning.date()))
                 .toList();
     }
 
     private Board board() {
-        return journal.applications().board(practice.zone(), planning.today());
+        return journal.applications().board(practice.zone(), planning.date());
     }
 
     /// Interviews and deadlines from today on.
@@ -114,7 +115,7 @@ public final class TodaysList {
 
     /// Such as `Due today`, for one of [#followUps]; empty if the step stands for several.
     String urgency(Step step) {
-        LocalDate today = planning.today();
+        LocalDate today = planning.date();
         return due().stream()
                 .filter(each -> step.address().equals("/applications/" + each.application().id()))
                 .findFirst()
@@ -274,7 +275,7 @@ public final class TodaysList {
                         .allMatch(id ->
                                 remembered
                                         .of(id)
-                                        .map(known -> day(known.at()))
+                                        .map(Known::day)
                                         .filter(today::equals)
                                         .isPresent());
     }
@@ -283,11 +284,7 @@ public final class TodaysList {
         return practice.rounds().all().stream()
                 .filter(round -> round.plan().type() == type)
                 .filter(round -> round.used(planning.now()).compareTo(ROUND_MIN) >= 0)
-                .anyMatch(round -> round.endedAt().map(this::day).equals(Optional.of(today)));
-    }
-
-    private LocalDate day(Instant at) {
-        return LocalDate.ofInstant(at, practice.zone());
+                .anyMatch(round -> round.endedAt().map(practice::dayOf).equals(Optional.of(today)));
     }
 
     /// Replaces the next exercise with another one of the same kind: a later one from the plan if

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import onsite.catalog.Decks;
-import onsite.coach.memory.Memory;
+import onsite.coach.memory.StudyDay;
 import onsite.exercise.Card;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
@@ -41,18 +41,19 @@ public record CardQueue(
 
     public static CardQueue of(
             Remembered remembered, Decks decks, Exercises exercises, Instant now, ZoneId zone) {
-        LocalDate today = LocalDate.ofInstant(now, zone);
+        LocalDate today = StudyDay.of(now, zone);
         List<Card> due = new ArrayList<>();
         List<Card> fresh = new ArrayList<>();
         List<Instant> later = new ArrayList<>();
         for (Card card : decks.cards()) {
-            Optional<Memory> seen = remembered.of(ExerciseId.card(card.id())).map(Known::memory);
-            if (seen.isEmpty()) {
+            Optional<Instant> dueAt =
+                    remembered.of(ExerciseId.card(card.id())).map(known -> known.dueAt(zone));
+            if (dueAt.isEmpty()) {
                 fresh.add(card);
-            } else if (isDue(seen.get(), now, zone)) {
+            } else if (!dueAt.get().isAfter(now)) {
                 due.add(card);
             } else {
-                later.add(seen.get().due());
+                later.add(dueAt.get());
             }
         }
         due.sort(
@@ -63,7 +64,7 @@ public record CardQueue(
                                 .orElse(Instant.EPOCH)));
         long begunToday =
                 remembered.all(ExerciseId.CARD).stream()
-                        .filter(card -> LocalDate.ofInstant(card.first(), zone).equals(today))
+                        .filter(card -> card.firstDay().equals(today))
                         .count();
         Function<ExerciseId, Optional<Exercise>> finder = exercises.finder();
         int room = (int) Math.max(0, NEW_A_DAY - begunToday);
@@ -73,8 +74,7 @@ public record CardQueue(
                 later.stream().min(Comparator.naturalOrder()),
                 remembered.exercises().values().stream()
                         .filter(known -> !known.exercise().is(ExerciseId.CARD))
-                        .filter(known ->
-                                !LocalDate.ofInstant(known.memory().due(), zone).isAfter(today))
+                        .filter(known -> !known.dueAt(zone).isAfter(now))
                         .filter(known -> finder.apply(known.exercise()).isPresent())
                         .sorted(
                                 Comparator.comparing((Known known) ->
@@ -82,15 +82,6 @@ public record CardQueue(
                                         .thenComparing(known -> known.memory().due()))
                         .toList(),
                 remembered.on(today).reviews());
-    }
-
-    /// Intervals of days end at midnight; steps of minutes end to the minute.
-    private static boolean isDue(Memory card, Instant now, ZoneId zone) {
-        Instant due = card.due();
-        boolean days = card.interval().toDays() >= 1;
-        return days
-                ? !LocalDate.ofInstant(due, zone).isAfter(LocalDate.ofInstant(now, zone))
-                : !due.isAfter(now);
     }
 
     /// The next one; empty when nothing is left for now.

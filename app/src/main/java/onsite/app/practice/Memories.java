@@ -1,8 +1,8 @@
 package onsite.app.practice;
 
-import java.time.ZoneId;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,9 +11,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import onsite.app.store.Done;
 import onsite.app.store.DoneLog;
 import onsite.app.store.DoneLog.Added;
+import onsite.app.store.ZoneLog.Itinerary;
 import onsite.coach.loop.Discipline;
 import onsite.coach.memory.Scheduler;
 import onsite.exercise.ExerciseId;
@@ -28,7 +30,8 @@ final class Memories {
     private final Function<ExerciseId, Discipline> disciplines;
     private final Scheduler cards;
     private final Scheduler others;
-    private final ZoneId zone;
+    private final Supplier<Itinerary> itineraries;
+    private final InstantSource clock;
 
     /// What counts, by its cause.
     private final Map<String, Cause> latest = new HashMap<>();
@@ -37,19 +40,23 @@ final class Memories {
     private final Map<ExerciseId, Practiced> exercises = new HashMap<>();
     private Remembered remembered = Remembered.NOTHING;
     private long read;
+    private Instant latestAt = Instant.EPOCH;
+    private Horizon horizon = Horizon.NONE;
+    private @Nullable Itinerary replayedWith;
 
-    /// @param zone in which a day begins
     Memories(
             DoneLog log,
             Function<ExerciseId, Discipline> disciplines,
             Scheduler scheduler,
-            ZoneId zone) {
+            Supplier<Itinerary> itineraries,
+            InstantSource clock) {
         this.log = log;
         this.disciplines = disciplines;
         this.cards = scheduler;
         // Nobody solves a problem again after ten minutes.
         this.others = scheduler.withoutSteps();
-        this.zone = zone;
+        this.itineraries = itineraries;
+        this.clock = clock;
     }
 
     /// What counts of one cause. There are tens of thousands after some years, so it's small.
@@ -62,12 +69,22 @@ final class Memories {
 
     synchronized Remembered now() {
         long newest = log.newest();
+        Itinerary itinerary = itineraries.get();
+        Set<ExerciseId> changed = new HashSet<>();
         if (newest != read) {
-            Set<ExerciseId> changed = new HashSet<>();
             log.after(read, added -> read(added).ifPresent(changed::add));
+        }
+        Horizon current = Horizon.at(clock.instant());
+        Horizon needed = latestAt.isAfter(current.limit()) ? current : Horizon.NONE;
+        if (!needed.equals(horizon) || !itinerary.equals(replayedWith)) {
+            horizon = needed;
+            replayedWith = itinerary;
+            changed.addAll(causes.keySet());
+        }
+        if (newest != read || !changed.isEmpty()) {
             // After a start, that's every exercise, and the first page waits.
             (changed.size() > MANY ? changed.parallelStream() : changed.stream())
-                    .map(exercise -> practiced(exercise, Set.of()))
+                    .map(exercise -> practiced(exercise, Set.of(), itinerary))
                     .toList()
                     .forEach(each -> exercises.put(each.exercise(), each));
             remembered = Remembered.of(exercises.values(), disciplines);
@@ -89,6 +106,7 @@ final class Memories {
         Optional<Done> before = Optional.ofNullable(cause.done);
         cause.atMillis = added.at().toEpochMilli();
         cause.done = added.done().orElse(null);
+        latestAt = added.done().map(Done::at).filter(latestAt::isBefore).orElse(latestAt);
         Optional<ExerciseId> exercise = added.done().or(() -> before).map(Done::exercise);
         exercise.ifPresent(id -> {
             List<Cause> all = causes.computeIfAbsent(id, _ -> new ArrayList<>());
@@ -101,10 +119,10 @@ final class Memories {
 
     /// An exercise as it would be remembered without some causes.
     synchronized Optional<Known> without(ExerciseId exercise, Set<String> ignored) {
-        return practiced(exercise, ignored).known();
+        return practiced(exercise, ignored, itineraries.get()).known();
     }
 
-    private Practiced practiced(ExerciseId exercise, Set<String> ignored) {
+    private Practiced practiced(ExerciseId exercise, Set<String> ignored, Itinerary itinerary) {
         List<Cause> skipped = ignored.stream().map(latest::get).filter(Objects::nonNull).toList();
         List<Done> all = new ArrayList<>();
         for (Cause cause : causes.getOrDefault(exercise, List.of())) {
@@ -112,7 +130,10 @@ final class Memories {
                 all.add(cause.done);
             }
         }
-        all.sort(Comparator.comparing(Done::at));
-        return Practiced.of(exercise, all, exercise.is(ExerciseId.CARD) ? cards : others, zone);
+        return Practiced.of(
+                exercise,
+                horizon.order(all),
+                exercise.is(ExerciseId.CARD) ? cards : others,
+                itinerary);
     }
 }

@@ -1,6 +1,7 @@
 package onsite.app.practice;
 
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -44,27 +45,37 @@ public final class PracticeHistory {
     private final Exercises exercises;
     private final Scheduler scheduler;
     private final ZoneId zone;
+    private final InstantSource clock;
 
     private long judgements = -1;
+    private long zoneNotedFor;
     private List<RoundState> seen = List.of();
 
     /// @param rounds of mock interviews, whose questions were practiced too
-    /// @param zone in which a day begins
+    /// @param zone where the candidate is now
     public PracticeHistory(
             Journal journal,
             PastRounds rounds,
             Exercises exercises,
             Scheduler scheduler,
-            ZoneId zone) {
+            ZoneId zone,
+            InstantSource clock) {
         this.journal = journal;
         this.ratings =
                 new SubmissionRatings(
                         journal, id -> exercises.find(id).map(Exercise::expected), zone);
         this.rounds = rounds;
         this.exercises = exercises;
-        this.memories = new Memories(journal.done(), this::discipline, scheduler, zone);
+        this.memories =
+                new Memories(
+                        journal.done(),
+                        this::discipline,
+                        scheduler,
+                        () -> journal.zones().itinerary(zone),
+                        clock);
         this.scheduler = scheduler;
         this.zone = zone;
+        this.clock = clock;
     }
 
     public Scheduler scheduler() {
@@ -82,6 +93,11 @@ public final class PracticeHistory {
 
     public ZoneId zone() {
         return zone;
+    }
+
+    /// The [StudyDay] of a past instant, where the candidate was then.
+    public LocalDate dayOf(Instant at) {
+        return journal.zones().itinerary(zone).dayOf(at);
     }
 
     /// Grows with everything that the person does, except for drafts and submissions without a
@@ -107,7 +123,7 @@ public final class PracticeHistory {
         return memories.now();
     }
 
-    /// Says in the journal what new verdicts and finished rounds mean for practice.
+    /// Records what new verdicts and finished rounds mean for practice, and where it happens.
     private synchronized void rate() {
         long judged = journal.practice().judgements();
         if (judged != judgements) {
@@ -118,6 +134,11 @@ public final class PracticeHistory {
         if (!past.equals(seen)) {
             journal.done().add(past.stream().flatMap(round -> round.done().stream()).toList());
             seen = past;
+        }
+        long practiced = journal.done().newest();
+        if (practiced != zoneNotedFor) {
+            zoneNotedFor = practiced;
+            journal.zones().note(zone, clock.instant());
         }
     }
 
@@ -171,7 +192,7 @@ public final class PracticeHistory {
 
     private Past past(Known known) {
         return new Past(
-                LocalDate.ofInstant(known.at(), zone),
+                known.day(),
                 known.times(),
                 !known.rating().recalled() && !known.exercise().is(ExerciseId.CARD));
     }

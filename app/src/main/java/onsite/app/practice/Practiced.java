@@ -2,12 +2,13 @@ package onsite.app.practice;
 
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.store.Done;
+import onsite.app.store.ZoneLog.Itinerary;
+import onsite.coach.memory.Memory;
 import onsite.coach.memory.Rating;
 import onsite.coach.memory.Scheduler;
 import onsite.exercise.ExerciseId;
@@ -30,33 +31,41 @@ record Practiced(
         RecallTally recall) {
 
     /// @param all that counts, oldest first
-    static Practiced of(ExerciseId exercise, List<Done> all, Scheduler scheduler, ZoneId zone) {
+    static Practiced of(
+            ExerciseId exercise,
+            List<Horizon.Dated> all,
+            Scheduler scheduler,
+            Itinerary itinerary) {
         Optional<Known> known = Optional.empty();
         boolean asked = false;
         int tries = 0;
         Map<String, Integer> verdicts = new HashMap<>();
         Map<LocalDate, DayOfPractice> days = new HashMap<>();
         var recall = new RecallTally();
-        for (Done done : all) {
+        for (Horizon.Dated dated : all) {
+            Done done = dated.done();
+            LocalDate day = itinerary.dayOf(dated.at());
             Optional<Rating> rating = done.rating();
             if (rating.isPresent()) {
                 Optional<Known> before = known;
                 if (exercise.is(ExerciseId.CARD)) {
                     before.ifPresent(card ->
                             recall.add(
-                                    Duration.between(card.at(), done.at()),
+                                    Duration.between(card.at(), dated.at()),
                                     rating.get().recalled(),
                                     scheduler.retrievability(
-                                            Optional.of(card.memory()), done.at())));
+                                            Optional.of(card.memory()), dated.at())));
                 }
+                Memory memory =
+                        scheduler.review(before.map(Known::memory), rating.get(), dated.at());
                 known =
                         Optional.of(
                                 new Known(
-                                        scheduler.review(
-                                                before.map(Known::memory), rating.get(), done.at()),
+                                        dated.wasAhead() ? memory.dueAtOnce() : memory,
                                         done,
                                         before.map(Known::times).orElse(0) + 1,
-                                        before.map(Known::first).orElse(done.at())));
+                                        before.map(Known::firstDay).orElse(day),
+                                        day));
             }
             if (done.isSubmission()) {
                 String verdict = rating.isPresent() ? Verdict.ACCEPTED.code() : done.reason();
@@ -65,10 +74,7 @@ record Practiced(
             } else {
                 asked |= rating.isEmpty();
             }
-            days.merge(
-                    LocalDate.ofInstant(done.at(), zone),
-                    DayOfPractice.of(done),
-                    DayOfPractice::and);
+            days.merge(day, DayOfPractice.of(done), DayOfPractice::and);
         }
         return new Practiced(exercise, known, asked, tries, verdicts, days, recall);
     }

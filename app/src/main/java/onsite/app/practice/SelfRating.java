@@ -85,7 +85,8 @@ public final class SelfRating {
 
     /// Takes the last rating back.
     public void undo(Context context, Exercise exercise) {
-        log.lastRated(exercise.id()).ifPresent(last -> log.takeBack(last, clock.instant()));
+        log.lastRated(exercise.id(), clock.instant())
+                .ifPresent(last -> log.takeBack(last, clock.instant()));
         context.redirect(Exercises.address(exercise.id()), HttpStatus.SEE_OTHER);
     }
 }

@@ -23,6 +23,7 @@ import onsite.app.store.PracticeLog;
 import onsite.app.store.PracticeLog.Attempt;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
+import onsite.app.store.ZoneLog.Itinerary;
 import onsite.coach.evidence.Evidence;
 import onsite.coach.evidence.ExpectedTime;
 import onsite.coach.evidence.RatedAttempt;
@@ -46,7 +47,7 @@ public final class SubmissionRatings {
     private volatile long ratedUpTo;
 
     /// @param expected the time that an exercise takes a candidate who is ready
-    /// @param zone in which a day begins
+    /// @param zone where the candidate is now
     public SubmissionRatings(
             Journal journal, Function<ExerciseId, Optional<Duration>> expected, ZoneId zone) {
         this.journal = journal;
@@ -121,6 +122,7 @@ public final class SubmissionRatings {
     private final class Solving {
         private final Duration expected;
         private final List<Entry<Step>> steps;
+        private final Itinerary itinerary = journal.zones().itinerary(zone);
 
         /// The last submission that got a rating.
         private Instant solvedAt = Instant.EPOCH;
@@ -211,7 +213,7 @@ public final class SubmissionRatings {
         }
 
         private LocalDate dayOf(Instant at) {
-            return LocalDate.ofInstant(at, zone);
+            return itinerary.dayOf(at);
         }
     }
 }

@@ -9,6 +9,8 @@
 /// [Remembered] decides whether an exercise is done, [ExerciseSearch] what search finds and in
 /// which order, and [KnownList] which problems belong to lists such as Blind 75.
 ///
+/// [Known] decides when an exercise is due, and [Horizon] corrects for a clock that ran ahead.
+///
 /// A [Shelf] has the exercises of one kind, and an [Area] the shelves that share a list.
 @NullMarked
 package onsite.app.practice;

@@ -32,6 +32,7 @@ import onsite.app.web.Chrome;
 import onsite.app.web.Routes;
 import onsite.coach.loop.Discipline;
 import onsite.coach.loop.Loop;
+import onsite.coach.memory.StudyDay;
 import onsite.coach.readiness.Readiness;
 import onsite.coach.readiness.RoundReadiness;
 import onsite.exercise.ExerciseId;
@@ -66,7 +67,7 @@ public final class ProgressPages implements Routes {
     private void show(Context context) {
         Visit visit = house.visit(context);
         Instant now = house.now();
-        LocalDate today = LocalDate.ofInstant(now, visit.practice().zone());
+        LocalDate today = StudyDay.of(now, visit.practice().zone());
         Remembered remembered = visit.practice().now();
         List<RoundReadiness> rounds = readiness.of(visit).rounds(remembered);
         List<RoundReadiness> ready = rounds.isEmpty() ? List.of(WITHOUT_CONTENT) : rounds;
@@ -167,7 +168,8 @@ public final class ProgressPages implements Routes {
                 .all(ExerciseId.CARD)
                 .forEach(card -> {
                     LocalDate day =
-                            LocalDate.ofInstant(card.memory().due(), visit.practice().zone());
+                            StudyDay.of(
+                                    card.dueAt(visit.practice().zone()), visit.practice().zone());
                     due.merge(day.isBefore(today) ? today : day, 1, Integer::sum);
                 });
         return today.datesUntil(today.plusDays(COMING_DAYS))

@@ -18,6 +18,7 @@ import onsite.app.text.Text;
 import onsite.catalog.Catalog;
 import onsite.catalog.Decks;
 import onsite.catalog.snapshot.Content;
+import onsite.coach.memory.StudyDay;
 import onsite.exercise.Category;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Problem;
@@ -99,7 +100,7 @@ public final class StatsCommand implements Callable<Integer> {
 
     private Stats of(Catalog catalog, Decks decks, PracticeHistory history) {
         Remembered remembered = history.now();
-        LocalDate today = LocalDate.ofInstant(surroundings.clock().instant(), history.zone());
+        LocalDate today = StudyDay.of(surroundings.clock().instant(), history.zone());
         CardQueue queue =
                 CardQueue.of(
                         remembered,

@@ -78,20 +78,37 @@ public final class DoneLog {
 
     /// The last time that the person rated an exercise, unless they took that back.
     public Optional<Done> lastRated(ExerciseId exercise) {
-        return last(Done.ownCauses(exercise));
+        return last(Done.ownCauses(exercise), Instant.MAX);
+    }
+
+    /// The same, but a rating from a clock that ran ahead isn't the last if others followed it.
+    public Optional<Done> lastRated(ExerciseId exercise, Instant now) {
+        return last(Done.ownCauses(exercise), now);
     }
 
     /// The last card that they answered.
     public Optional<Done> lastCard() {
-        return last(ExerciseId.CARD + ":");
+        return lastCard(Instant.MAX);
     }
 
-    private Optional<Done> last(String causes) {
+    /// The same, but an answer from a clock that ran ahead isn't the last if others followed it.
+    public Optional<Done> lastCard(Instant now) {
+        return last(ExerciseId.CARD + ":", now);
+    }
+
+    private Optional<Done> last(String causes, Instant now) {
+        return first(causes, "at desc, n desc")
+                .flatMap(last ->
+                        last.at().isAfter(now) ? first(causes, "n desc") : Optional.of(last));
+    }
+
+    private Optional<Done> first(String causes, String order) {
         Set<String> later = new HashSet<>();
         // The subquery reads only an index.
         return done.first(
                         "and n in (select n from entries where person = :person and kind = :kind"
-                                + " and id like :causes) order by at desc, n desc",
+                                + " and id like :causes) order by "
+                                + order,
                         Map.of("causes", causes + "%"),
                         row -> later.add(row.id()) && row.body().isPresent())
                 .flatMap(Entries.Row::body);

@@ -36,6 +36,10 @@ public final class Journal {
         return new DoneLog(store, this);
     }
 
+    public ZoneLog zones() {
+        return new ZoneLog(this);
+    }
+
     public InterviewLog interviews() {
         return new InterviewLog(store, this);
     }

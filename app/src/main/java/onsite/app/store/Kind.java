@@ -66,6 +66,9 @@ public record Kind<T>(String word, Class<T> type) {
     /// What the person said out loud, by its subject and the time at which it began.
     static final Kind<Transcript> TRANSCRIPT = kind("transcript", Transcript.class);
 
+    /// The time zone that the person was in from then on.
+    static final Kind<Text> ZONE = kind("zone", Text.class);
+
     /// The notebook of what went well.
     public static final Kind<Text> WIN = kind("win", Text.class);
 

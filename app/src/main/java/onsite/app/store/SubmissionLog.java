@@ -1,6 +1,7 @@
 package onsite.app.store;
 
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,6 +42,13 @@ public final class SubmissionLog {
                 + judgement
                 + " as judgement, j.verdict, j.at as judged_at, j.explained"
                 + " from submissions s left join judgements j on j.submission = s.id ";
+    }
+
+    /// Also notes where the person is: they may travel before Onsite rates the submission.
+    public void acceptHere(
+            Person person, SubmissionId id, Submission submission, Scope scope, Instant at) {
+        store.journal(person).zones().note(ZoneId.systemDefault(), at);
+        accept(person, id, submission, scope, at);
     }
 
     /// The submission is kept, whatever happens next, when this returns.

@@ -40,7 +40,7 @@ final class OwedJudgements implements AutoCloseable {
     /// Stores and claims a submission.
     void add(Person person, SubmissionId id, Submission submission, Scope scope) {
         claims.claim(id); // before anybody can find it
-        submissions.accept(person, id, submission, scope, clock.instant());
+        submissions.acceptHere(person, id, submission, scope, clock.instant());
     }
 
     /// @param wanted whether to judge it, according to what is stored now

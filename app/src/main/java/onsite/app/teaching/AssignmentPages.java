@@ -23,6 +23,7 @@ import onsite.app.web.Refusal;
 import onsite.app.web.Routes;
 import onsite.app.web.Visitor;
 import onsite.career.application.Dates;
+import onsite.coach.memory.StudyDay;
 import onsite.coach.plan.Target;
 import onsite.coach.plan.TargetCheck;
 
@@ -141,7 +142,7 @@ public final class AssignmentPages implements Routes {
                 before.map(StoredTarget::known).orElseGet(TreeSet::new),
                 before.filter(own -> own.date().equals(due))
                         .map(StoredTarget::startedOn)
-                        .orElse(course.today()),
+                        .orElse(StudyDay.of(house.now(), house.zone())),
                 house.now(),
                 plan.list(),
                 before.flatMap(own -> own.firstDateOf(plan.company(), due, course.today())));

@@ -44,7 +44,8 @@ class DesignLanguagesTest {
                                     new PastRounds(store.journal().sessions()),
                                     Feature.exercises(Features.ALL, content, store.journal()),
                                     new Scheduler(Schedule.DEFAULT),
-                                    ZoneOffset.UTC),
+                                    ZoneOffset.UTC,
+                                    () -> Instant.parse("2100-01-01T00:00:00Z")),
                             Clock.fixed(
                                     MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC),
                                     ZoneOffset.UTC));

@@ -124,7 +124,8 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
                                     new PastRounds(store.journal().sessions()),
                                     exercises,
                                     new Scheduler(Schedule.DEFAULT),
-                                    ZoneOffset.UTC),
+                                    ZoneOffset.UTC,
+                                    () -> Instant.parse("2100-01-01T00:00:00Z")),
                             Clock.fixed(
                                     MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC),
                                     ZoneOffset.UTC));

@@ -69,7 +69,8 @@ class LoopReadinessTest {
                         rounds,
                         Feature.exercises(Features.ALL, ALL, store.journal()),
                         new Scheduler(Schedule.DEFAULT),
-                        ZoneOffset.UTC);
+                        ZoneOffset.UTC,
+                        () -> Instant.parse("2100-01-01T00:00:00Z"));
         var scores = new RoundScores(store.journal(), ALL.catalog(), Stage::ids, CLOCK);
         readiness =
                 new LoopReadiness(

@@ -73,7 +73,8 @@ class PracticeHistoryTest {
                 new PastRounds(store.journal().sessions()),
                 Feature.exercises(Features.ALL, ALL, store.journal()),
                 SCHEDULER,
-                ZoneOffset.UTC);
+                ZoneOffset.UTC,
+                () -> Instant.parse("2100-01-01T00:00:00Z"));
     }
 
     private void review(Rating rating, Instant at) {

@@ -69,7 +69,8 @@ final class RandomPractice {
                 new PastRounds(store.journal().sessions()),
                 Feature.exercises(Features.ALL, ALL, store.journal()),
                 new Scheduler(Schedule.DEFAULT),
-                ZoneOffset.UTC);
+                ZoneOffset.UTC,
+                () -> Instant.parse("2100-01-01T00:00:00Z"));
     }
 
     Remembered remembered() {

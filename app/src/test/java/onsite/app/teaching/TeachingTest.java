@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +50,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// A group's server on PostgreSQL, whose clock stands still.
 @Tag("slow")
 class TeachingTest {
-    private static final Instant NOW = Instant.parse("2027-01-12T12:00:00Z");
+    private static final Instant NOW =
+            LocalDateTime.parse("2027-01-12T12:00").atZone(ZoneId.systemDefault()).toInstant();
     private static final LocalDate TODAY = LocalDate.ofInstant(NOW, ZoneId.systemDefault());
     private static final String DUE = TODAY.plusDays(30).toString();
     private static final String PRIVATE = "what only its author may read";

@@ -18,6 +18,11 @@ public record Memory(MemoryState state, Phase phase, int step, Instant lastRevie
         }
     }
 
+    /// The same memory, without a wait until the next review.
+    public Memory dueAtOnce() {
+        return new Memory(state, phase, step, lastReview, lastReview);
+    }
+
     public Duration interval() {
         return Duration.between(lastReview, due);
     }
