@@ -1,6 +1,7 @@
 package onsite.judge.explain;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import onsite.exercise.Growth;
@@ -31,7 +32,13 @@ final class HeldAnyway {
     static Growth answer(Signature signature, Collection<List<TestCase>> families) {
         return signature instanceof Signature.Function function && reusesInput(function)
                 ? Growth.CONSTANT
-                : growth(families, test -> test.expected().length());
+                : answer(families);
+    }
+
+    /// A short answer varies a lot by chance, but it can't outgrow the whole test.
+    static Growth answer(Collection<List<TestCase>> families) {
+        return Collections.min(
+                List.of(growth(families, test -> test.expected().length()), growth(families)));
     }
 
     private static boolean reusesInput(Signature.Function function) {

@@ -54,6 +54,14 @@ class HeldAnywayTest {
     }
 
     @Test
+    void aShortAnswerThatVariesIsNotQuadratic() {
+        assertThat(
+                        HeldAnyway.answer(
+                                List.of(family(DOUBLING, n -> 5 * n, n -> n > 100 ? n / 2 : 9))))
+                .isEqualTo(Growth.LINEAR);
+    }
+
+    @Test
     void aGridOfSideNIsASquare() {
         assertThat(HeldAnyway.growth(List.of(family(DOUBLING, n -> n * n, n -> 1))))
                 .isEqualTo(Growth.QUADRATIC);
