@@ -57,9 +57,23 @@ public final class Tests implements TestSuite {
         suite.edge("different words with the same common checksums", collisions(), "O".repeat(8));
         suite.random("two letters", 60, r -> search(r, r.between(1, 30), 6, "ab"));
         suite.random("three letters", 20, r -> search(r, r.between(10, 60), 8, "abc"));
+        suite.random("a match, then the end of the pattern again", 100, Tests::falseOverlaps);
         suite.random("repeated words", 40, Tests::repeatedWords);
         suite.scale("late differences", sizesUpTo(500_000), (r, n) -> lateDifferences(n));
         suite.scale("many occurrences", sizesUpTo(500_000), (r, n) -> manyOccurrences(r, n));
+    }
+
+    /// A table that claims a border too many finds a match in one of these continuations.
+    private static Input falseOverlaps(Rand r) {
+        var pattern = new StringBuilder("a");
+        for (int i = r.between(3, 8); i > 0; i--) {
+            pattern.append("aaabc".charAt(r.between(0, 4)));
+        }
+        var text = new StringBuilder();
+        for (int border = 1; border < pattern.length(); border++) {
+            text.append(pattern).append(pattern.substring(border));
+        }
+        return input(text.toString(), pattern.toString());
     }
 
     /// Two times out of three the pattern is cut from the text.
