@@ -12,6 +12,7 @@ import onsite.simulation.advice.Remedy;
 import onsite.simulation.design.ArchitectureFile;
 import onsite.simulation.run.Run;
 import onsite.simulation.run.Simulation;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,7 +61,6 @@ class FirstAttemptsTest {
                     region-key | is not a key of an architecture
                     replicas-like-kubernetes | is not a key of api
                     seconds-instead-of-ms | write 200ms or 200s
-                    unit-rps | write a rate such as 900/s
                     zero-servers | write a whole number from 1
                     """)
     void aMistakeGetsAWayOut(String name, String sentence) throws IOException {
@@ -68,6 +68,16 @@ class FirstAttemptsTest {
         assertThat(ArchitectureFile.read(text("mistakes/" + name), (_, it) -> mistakes.add(it)))
                 .isEmpty();
         assertThat(mistakes.getFirst()).contains(sentence);
+    }
+
+    @Test
+    void rpsMeansPerSecond() throws IOException {
+        String typed = text("unit-rps");
+        assertThat(ArchitectureFile.read(typed, (_, _) -> {}).orElseThrow().requests())
+                .isEqualTo(
+                        ArchitectureFile.read(typed.replaceAll(" ?rps", "/s"), (_, _) -> {})
+                                .orElseThrow()
+                                .requests());
     }
 
     /// A cache may be a store, shares are independent, and a part may be there for later.
