@@ -53,6 +53,12 @@ public final class JavaToolchain {
                 .filter(mount -> !mount.target().normalize().startsWith(home))
                 .forEach(found::add); // each mount slows down every start
         found.add(Mount.same(harness));
+        // Without its locale, a JVM can't open a path that has letters outside ASCII.
+        Stream.of("C.utf8", "C.UTF-8")
+                .map(Path.of("/usr/lib/locale")::resolve)
+                .filter(Files::isDirectory)
+                .limit(1)
+                .forEach(locale -> found.add(Mount.same(locale)));
         return List.copyOf(found);
     }
 
@@ -254,7 +260,9 @@ public final class JavaToolchain {
                         .start();
         try {
             process.getOutputStream().close();
-            if (process.waitFor(120, TimeUnit.SECONDS) && Files.exists(unfinished)) {
+            if (process.waitFor(120, TimeUnit.SECONDS)
+                    && process.exitValue() == 0
+                    && Files.exists(unfinished)) {
                 unfinished.toFile().setReadable(true, false);
                 Files.move(unfinished, archive, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
             }

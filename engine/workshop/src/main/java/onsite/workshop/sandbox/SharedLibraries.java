@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /// `ldd` takes a tenth of a second for all the libraries of a JDK or of Python, so its results are
 /// kept in a file. They stay valid until the programs or the libraries change.
 public final class SharedLibraries {
-    private static final Pattern PATH = Pattern.compile("(?:=>\\s*)?(/\\S+)\\s+\\(0x[0-9a-f]+\\)");
+    private static final Pattern PATH =
+            Pattern.compile("(?m)(?:^|=>)\\s*(/(?:(?!=>).)+) \\(0x[0-9a-f]+\\)");
 
     private final Path folder;
     private final ConcurrentHashMap<List<Path>, List<Confinement.Mount>> known =
