@@ -146,6 +146,7 @@ public final class SessionRuns implements Routes {
                         .flatMap(costs -> Growth.of(costs.time()));
         SubmissionId id =
                 submissions.submit(mock.visit().person(), submission(typed, stated), scope);
+        submissions.keepMeasuring(id); // the score depends on it
         ObjectNode body =
                 JsonNodeFactory.instance
                         .objectNode()

@@ -216,6 +216,11 @@ public final class Submissions implements AutoCloseable {
                                 "Onsite can't judge '" + exercise.shortText() + "'."));
     }
 
+    /// Finishes measuring its complexity even if the person submits again.
+    public void keepMeasuring(SubmissionId id) {
+        queue.follow(id).ifPresent(JudgingEvents::markAwaited);
+    }
+
     /// Waits for the judgement.
     ///
     /// @return empty if it has to wait for the next start, or for space on the disk

@@ -56,7 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 @Tag("slow")
@@ -514,9 +514,9 @@ class SubmissionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theNextSubmissionAbandonsAMeasurementUnlessAProgramAwaitsIt(boolean isAwaited)
-            throws Exception {
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void theNextSubmissionAbandonsAMeasurementUnlessItIsAwaitedOrScored(
+            boolean isAwaited, boolean isScored) throws Exception {
         var announced = new LinkedBlockingQueue<Progress>();
         var measured = new CompletableFuture<Judgement>();
         Grader judge =
@@ -529,6 +529,9 @@ class SubmissionsTest {
             try {
                 SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
                 Progress first = announced.take();
+                if (isScored) {
+                    submissions.keepMeasuring(id);
+                }
                 if (isAwaited) {
                     Thread waiting = Thread.ofPlatform().start(() -> submissions.await(id));
                     while (!first.awaitsMeasurements() && !waiting.join(Duration.ofMillis(1))) {
@@ -539,7 +542,7 @@ class SubmissionsTest {
                 submissions.submit(Person.LOCAL, SUBMISSION, new Scope.Samples());
                 assertThat(first.abandoned()).isNotDone();
                 submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
-                assertThat(first.abandoned().isDone()).isEqualTo(!isAwaited);
+                assertThat(first.abandoned().isDone()).isEqualTo(!isAwaited && !isScored);
             } finally {
                 measured.complete(Judgements.accepted());
             }

@@ -152,12 +152,12 @@ final class Explanations {
                                 .isPresent());
     }
 
-    /// Whether [#explain] would run anything.
+    /// Whether [#explain] would run anything. A stated complexity is checked even if others wait.
     boolean hasMoreToSay(Conclusion conclusion, Optional<MeasuredComplexity> glance) {
         if (conclusion.verdict() == Verdict.ACCEPTED) {
             return glance.isPresent()
                     && !glance.get().points().isEmpty()
-                    && !othersWait.getAsBoolean();
+                    && (glance.get().statement().isPresent() || !othersWait.getAsBoolean());
         }
         return !conclusion.failed().isEmpty()
                 && (kindOf(conclusion.verdict()).isPresent()
