@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.io.RandomAccessFile;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import onsite.app.store.DiskFull;
 import onsite.app.store.Store;
@@ -122,6 +124,40 @@ class FullDiskTest {
         assertThatThrownBy(() -> Store.open(disk.folder().resolve("home/onsite.db")))
                 .isInstanceOf(DiskFull.class)
                 .hasMessageContaining(full);
+    }
+
+    @Test
+    void aRightProgramGetsNoVerdictUntilThereIsRoomToCompileIt(@TempDir Path folder)
+            throws Exception {
+        try (SmallDisk small = SmallDisk.mount(folder, "32m")) {
+            Path home = small.folder().resolve("home");
+            assertThat(judgedInGo(home)).contains("Accepted");
+            Path filler = small.fill();
+            for (int room : List.of(0, 300_000)) {
+                try (var file = new RandomAccessFile(filler.toFile(), "rw")) {
+                    file.setLength(file.length() - room);
+                }
+                assertThat(judgedInGo(home)).contains("the disk is full").endsWith("exit 3");
+            }
+            Files.delete(filler);
+            assertThat(judgedInGo(home)).contains("Accepted");
+        }
+    }
+
+    private static String judgedInGo(Path home) {
+        var said = new ByteArrayOutputStream();
+        var out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        Path file = TestContent.ALL.resolve("problems/two-sum/submissions/accepted/solution.go");
+        int exit =
+                Program.run(
+                        ServerTest.surroundings(home, out),
+                        port -> 0,
+                        "judge",
+                        "--no-explain",
+                        "--problem",
+                        "two-sum",
+                        file.toString());
+        return said.toString(StandardCharsets.UTF_8) + "exit " + exit;
     }
 
     /// What the command says.

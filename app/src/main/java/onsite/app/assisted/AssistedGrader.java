@@ -19,6 +19,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
+import onsite.workshop.sandbox.MachineTrouble;
 
 /// Judges a program outside of a round, on the tests of all stages. Only [Scope.All] has the hidden
 /// ones.
@@ -42,7 +43,7 @@ record AssistedGrader(Assisted exercise, Supplier<Workshop> workshop) implements
                             : tester.visible(submission.files(), exercise.stages());
             return judgement(submission, verdict(run), run, began);
         } catch (IOException e) {
-            String why = "Onsite couldn't run the program: " + e.getMessage();
+            String why = MachineTrouble.explain(e, submission);
             return judgement(submission, Verdict.JUDGE_ERROR, failed(why), began);
         }
     }

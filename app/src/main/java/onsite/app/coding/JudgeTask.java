@@ -52,7 +52,11 @@ record JudgeTask(
         }
         var lines = new ArrayList<String>();
         if (text.map(InTerminal::followsUsualLines).orElse(true)) {
-            lines.addAll(JudgementText.lines(judgement, problem, submission, terminal.paint()));
+            Judgement shown =
+                    explain || submission.statedTime().isPresent()
+                            ? judgement
+                            : judgement.withoutComplexity();
+            lines.addAll(JudgementText.lines(shown, problem, submission, terminal.paint()));
         }
         text.ifPresent(words -> lines.addAll(words.lines(judgement, terminal.paint())));
         lines.stream().skip(printed.get()).forEach(terminal.out()::println);

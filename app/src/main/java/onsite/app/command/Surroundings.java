@@ -33,6 +33,7 @@ import onsite.exercise.Language;
 import onsite.listening.models.Models;
 import onsite.workshop.Workshop;
 import onsite.workshop.WorkshopSettings;
+import onsite.workshop.sandbox.MachineTrouble;
 
 /// What a command gets from its environment.
 ///
@@ -146,7 +147,16 @@ public record Surroundings(
                     e);
         } catch (IOException e) {
             throw new BadInput(
-                    "The judge can't use " + settings.cacheDir() + ": " + e.getMessage() + ".", e);
+                    MachineTrouble.behind(e)
+                            .filter(MachineTrouble.DISK::equals)
+                            .map(MachineTrouble::sentence)
+                            .orElse(
+                                    "The judge can't use "
+                                            + settings.cacheDir()
+                                            + ": "
+                                            + e.getMessage()
+                                            + "."),
+                    e);
         }
     }
 

@@ -1,6 +1,7 @@
 package onsite.app.submissions;
 
 import java.time.Clock;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -11,11 +12,16 @@ import onsite.exercise.Progress;
 import onsite.exercise.Scope;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
+import onsite.workshop.sandbox.MachineTrouble;
 
-/// Judges again if a program ran out of time while this computer stood still. See [Stalls].
+/// Judges again if a program or its compiler may have run out of time because this computer stood
+/// still. See [Stalls].
 public record StallGuard(Grader grader, Clock clock) implements Grader {
-    /// The last try counts, so that a computer that keeps stalling still gives a verdict.
+    /// After so many, there's no verdict.
     static final int TRIES = 3;
+
+    private static final Set<Verdict> TIMED =
+            Set.of(Verdict.TIME_LIMIT_EXCEEDED, Verdict.COMPILE_ERROR, Verdict.JUDGE_ERROR);
 
     private static final ScheduledExecutorService TICKS =
             Executors.newSingleThreadScheduledExecutor(
@@ -29,12 +35,10 @@ public record StallGuard(Grader grader, Clock clock) implements Grader {
         var ticking =
                 TICKS.scheduleWithFixedDelay(stalls::count, tick, tick, TimeUnit.MILLISECONDS);
         try {
-            for (int tries = 1; tries < TRIES; tries++) {
+            for (int tries = 1; tries <= TRIES; tries++) {
                 int before = stalls.count();
                 Predicate<Judgement> trusted =
-                        each ->
-                                each.verdict() != Verdict.TIME_LIMIT_EXCEEDED
-                                        || stalls.count() == before;
+                        each -> !TIMED.contains(each.verdict()) || stalls.count() == before;
                 // Hold back a verdict that won't count, because an announced one never changes.
                 var filter = new FilteredProgress(progress, trusted);
                 Judgement judgement = grader.grade(submission, scope, filter);
@@ -43,7 +47,7 @@ public record StallGuard(Grader grader, Clock clock) implements Grader {
                 }
                 progress.remeasuring();
             }
-            return grader.grade(submission, scope, progress);
+            return Judgement.error(submission, MachineTrouble.PAUSE.sentence(), "");
         } finally {
             ticking.cancel(false);
         }

@@ -2,7 +2,6 @@ package onsite.app.worker;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -90,22 +89,7 @@ record Attempt(
     }
 
     private static Judgement error(Submission submission, String reason) {
-        return new Judgement(
-                Verdict.JUDGE_ERROR,
-                submission.exercise(),
-                submission.language(),
-                0,
-                0,
-                Optional.of(
-                        Judgement.Failure.of(
-                                "Onsite couldn't judge this submission: " + reason,
-                                Optional.empty())),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Judgement.Timings.NONE,
-                0,
-                "");
+        return Judgement.error(submission, "Onsite couldn't judge this submission: " + reason, "");
     }
 
     /// Waits for the database, so that an outage costs no verdict.

@@ -61,11 +61,16 @@ class StallGuardTest {
     }
 
     @Test
-    void aComputerThatKeepsStallingStillGivesAVerdict() throws Exception {
+    void aComputerThatKeepsStallingGivesNoVerdict() throws Exception {
         Grader slow = stalled(TIME_LIMIT_EXCEEDED);
 
-        assertThat(judge(slow, slow, slow)).isEqualTo(TIME_LIMIT_EXCEEDED);
-        assertThat(announced).containsExactly(TIME_LIMIT_EXCEEDED);
+        assertThat(judge(slow, slow, slow)).isEqualTo(Verdict.JUDGE_ERROR);
+        assertThat(announced).isEmpty();
+    }
+
+    @Test
+    void aCompilerThatWasPausedGetsAnotherTry() throws Exception {
+        assertThat(judge(stalled(Verdict.COMPILE_ERROR), smooth(ACCEPTED))).isEqualTo(ACCEPTED);
     }
 
     /// Expects exactly these tries.

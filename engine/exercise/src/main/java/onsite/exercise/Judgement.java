@@ -81,6 +81,40 @@ public record Judgement(
     ///   growth does
     public record FollowUp(String question, boolean slow, Optional<Failure> failure) {}
 
+    /// No verdict on the submission, because Onsite or the machine failed.
+    public static Judgement error(Submission submission, String message, String sandbox) {
+        return new Judgement(
+                Verdict.JUDGE_ERROR,
+                submission.exercise(),
+                submission.language(),
+                0,
+                0,
+                Optional.of(Failure.of(message, Optional.empty())),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Timings.NONE,
+                0,
+                sandbox);
+    }
+
+    public Judgement withoutComplexity() {
+        return new Judgement(
+                verdict,
+                exercise,
+                language,
+                testsPassed,
+                testsTotal,
+                failure,
+                cases,
+                diagnostics,
+                Optional.empty(),
+                timings,
+                memoryBytesMax,
+                sandbox,
+                followUp);
+    }
+
     /// The verdict in words. Code that compiles, but doesn't match the signature, has a Compile
     /// Error only for scripts.
     public String label() {

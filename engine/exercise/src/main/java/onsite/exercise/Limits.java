@@ -79,18 +79,4 @@ public record Limits(
                 bans,
                 followUpBans);
     }
-
-    public Limits withOutputBytes(long changed) {
-        return new Limits(
-                factor,
-                cpuMin,
-                cpuMax,
-                wall,
-                memoryBytes,
-                changed,
-                processes,
-                sizesPythonSkips,
-                bans,
-                followUpBans);
-    }
 }

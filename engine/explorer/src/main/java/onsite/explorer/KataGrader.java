@@ -20,6 +20,7 @@ import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
+import onsite.workshop.sandbox.MachineTrouble;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,13 +55,10 @@ public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grad
             Duration took = Duration.ofNanos(System.nanoTime() - start);
             return judgement(submission, result, new Timings(Duration.ZERO, took, took));
         } catch (IOException e) {
-            log.error("{} can't be judged", submission.exercise(), e);
             return judgement(
                     submission,
                     Verdict.JUDGE_ERROR,
-                    Failure.of(
-                            KataResult.Undecided.ownFault(String.valueOf(e.getMessage())).reason(),
-                            Optional.empty()),
+                    Failure.of(MachineTrouble.explain(e, submission), Optional.empty()),
                     Timings.NONE);
         }
     }

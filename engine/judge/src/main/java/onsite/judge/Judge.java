@@ -19,7 +19,6 @@ import onsite.exercise.Problem;
 import onsite.exercise.Progress;
 import onsite.exercise.Scope;
 import onsite.exercise.Submission;
-import onsite.exercise.Verdict;
 import onsite.judge.check.AnswerChecker;
 import onsite.judge.explain.Counterexamples;
 import onsite.judge.explain.GrowthMeter;
@@ -37,6 +36,7 @@ import onsite.workshop.Workshop;
 import onsite.workshop.language.LanguageSupport;
 import onsite.workshop.language.Toolchain;
 import onsite.workshop.run.Runner;
+import onsite.workshop.sandbox.MachineTrouble;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,7 +114,7 @@ public final class Judge implements AutoCloseable {
                         limits,
                         reference,
                         explanations,
-                        new QuickRuns(runner, limits, workshop::isCoreFree),
+                        new QuickRuns(runner, limits),
                         compilations,
                         sandbox);
         this.packages =
@@ -205,32 +205,13 @@ public final class Judge implements AutoCloseable {
         try (Workplace place = workshop.enter(progress)) {
             return turn.take(place);
         } catch (PackageFault e) {
-            return judgeError(
-                    submission, "the package of this problem is broken: " + e.getMessage());
+            return Judgement.error(
+                    submission,
+                    "the package of this problem is broken: " + e.getMessage(),
+                    sandbox);
         } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
-            LOG.error(
-                    "judging a {} submission for {} failed",
-                    submission.language(),
-                    problem.slug(),
-                    e);
-            return judgeError(submission, "the judge failed: " + e.getMessage());
+            return Judgement.error(submission, MachineTrouble.explain(e, submission), sandbox);
         }
-    }
-
-    private Judgement judgeError(Submission submission, String message) {
-        return new Judgement(
-                Verdict.JUDGE_ERROR,
-                submission.exercise(),
-                submission.language(),
-                0,
-                0,
-                Optional.of(Judgement.Failure.of(message, Optional.empty())),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Judgement.Timings.NONE,
-                0,
-                sandbox);
     }
 
     /// Why an input breaks the constraints of a problem; empty if it keeps them.

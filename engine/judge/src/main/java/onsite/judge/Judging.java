@@ -333,48 +333,24 @@ final class Judging {
         Limits limits = limitsOf(problem, task.cpuLimit());
         Duration killedAt = killedAt(task.cpuLimit());
         var run = new QuickRuns.Run(problem, task.submission(), program, limits, killedAt, cases);
-        Optional<Concluded> quick = task.limitIsGiven() ? Optional.empty() : quickly(task, run);
-        Concluded found =
+        Optional<RunLog> quick =
+                task.limitIsGiven()
+                        ? Optional.empty()
+                        : quickRuns.withoutOptimizer(run, listener(task, cases));
+        RunLog log =
                 quick.isPresent()
                         ? quick.get()
-                        : concluded(
-                                task,
-                                cases,
-                                runner.run(
-                                        program,
-                                        limits,
-                                        killedAt,
-                                        cases.stream().map(TestCase::input).toList(),
-                                        listener(task, cases)));
+                        : runner.run(
+                                program,
+                                limits,
+                                killedAt,
+                                cases.stream().map(TestCase::input).toList(),
+                                listener(task, cases));
+        Conclusion conclusion = conclusion(task);
+        conclusion.take(cases, log);
         var repetition = new Repetition(runner, program, language, limits, killedAt);
         return new Explanations.Judged(
-                problem,
-                task.submission(),
-                program,
-                cases,
-                found.log(),
-                found.conclusion(),
-                repetition);
-    }
-
-    private record Concluded(RunLog log, Conclusion conclusion) {}
-
-    private Optional<Concluded> quickly(Task task, QuickRuns.Run run)
-            throws IOException, InterruptedException, PackageFault {
-        List<TestCase> cases = run.cases();
-        Optional<SplitRun> split = task.verdictOnly() ? Optional.empty() : quickRuns.split(run);
-        Optional<RunLog> log =
-                split.isPresent()
-                        ? split.get().run(done -> task.progress().tested(done, cases.size()))
-                        : quickRuns.withoutOptimizer(run, listener(task, cases));
-        if (log.isEmpty()) {
-            return Optional.empty();
-        }
-        Concluded found = concluded(task, cases, log.get());
-        List<TestCase> failed = found.conclusion().failed();
-        return split.isEmpty() || failed.isEmpty() || split.get().isBeforeSplit(failed.getFirst())
-                ? Optional.of(found)
-                : Optional.empty();
+                problem, task.submission(), program, cases, log, conclusion, repetition);
     }
 
     private Runner.Listener listener(Task task, List<TestCase> cases) {
@@ -383,13 +359,6 @@ final class Judging {
             task.progress().tested(test + 1, cases.size());
             return !task.verdictOnly() || !conclusion.isFailure(cases.get(test), outcome);
         };
-    }
-
-    private Concluded concluded(Task task, List<TestCase> cases, RunLog log)
-            throws IOException, InterruptedException, PackageFault {
-        Conclusion conclusion = conclusion(task);
-        conclusion.take(cases, log);
-        return new Concluded(log, conclusion);
     }
 
     private Conclusion conclusion(Task task) {

@@ -4,13 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
 import onsite.exercise.Submission;
-import onsite.judge.source.SharedState;
-import onsite.judge.source.SourceText;
 import onsite.judge.tests.CpuLimits;
 import onsite.judge.tests.TestCase;
 import onsite.workshop.language.JavaProgram;
@@ -18,12 +14,9 @@ import onsite.workshop.language.Program;
 import onsite.workshop.run.RunLog;
 import onsite.workshop.run.Runner;
 
-/// Tries a quicker way to run the tests. Its log counts only where the ordinary run would reach the
-/// same verdict; otherwise the caller runs the tests again.
-///
-/// - Java starts without its optimizing compiler, which takes more CPU time than most submissions.
-/// - Python's large tests are shared with a second process, while a core is free, unless the code
-///   can remember earlier calls.
+/// Runs Java without its optimizing compiler, which takes more CPU time than most submissions. The
+/// log counts only where the ordinary run would reach the same verdict; otherwise the caller runs
+/// the tests again.
 final class QuickRuns {
     /// A fraction of the lowest CPU limit, and half of where [QuadraticTime] begins to look.
     private static final int LIMIT_PART = 20;
@@ -31,26 +24,16 @@ final class QuickRuns {
     /// Above this, the reference shows that Java needs its optimizer.
     private static final long LIGHT_MICROS_MAX = 20_000;
 
-    /// Below this, a second Python process isn't worth its start.
-    private static final long HEAVY_MICROS_MIN = 10_000;
-
-    /// With this much input and output, it pays off even for a fast solution.
-    private static final long HEAVY_CHARACTERS_MIN = 500_000;
-
     /// For a test, with the harness and the runtime. Slow code loses this much before it's run
     /// again.
     private static final Duration PATIENCE = Duration.ofMillis(400);
 
-    private static final int TIMES_REFERENCE = 4;
-
     private final Runner runner;
     private final CpuLimits cpuLimits;
-    private final BooleanSupplier isCoreFree;
 
-    QuickRuns(Runner runner, CpuLimits cpuLimits, BooleanSupplier isCoreFree) {
+    QuickRuns(Runner runner, CpuLimits cpuLimits) {
         this.runner = runner;
         this.cpuLimits = cpuLimits;
-        this.isCoreFree = isCoreFree;
     }
 
     /// What the ordinary run would get.
@@ -97,23 +80,6 @@ final class QuickRuns {
         return outcome.cpuMicros() > microsMax
                 || (outcome instanceof RunLog.Threw threw
                         && threw.type().endsWith("StackOverflowError"));
-    }
-
-    /// @return empty if it doesn't apply
-    Optional<SplitRun> split(Run run) throws IOException {
-        if (run.submission().language() != Language.PYTHON || !isCoreFree.getAsBoolean()) {
-            return Optional.empty();
-        }
-        long micros = referenceMicros(run);
-        Duration patience = PATIENCE.plusNanos(TIMES_REFERENCE * 1_000 * micros);
-        long characters =
-                run.cases().stream()
-                        .mapToLong(test -> (long) test.input().length() + test.expected().length())
-                        .sum();
-        return (micros < HEAVY_MICROS_MIN && characters < HEAVY_CHARACTERS_MIN)
-                        || SharedState.isPossibleIn(SourceText.of(run.submission()))
-                ? Optional.empty()
-                : SplitRun.of(runner, run, shorter(patience, run.killedAt()));
     }
 
     /// 0 if nobody has measured it yet.

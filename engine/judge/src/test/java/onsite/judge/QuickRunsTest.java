@@ -1,7 +1,6 @@
 package onsite.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +35,7 @@ class QuickRunsTest {
             };
     private static Judge judge;
 
-    /// Sets the references' times, so that Python is split and Java starts without its optimizer.
+    /// Sets the references' times, so that Python looks slow and Java starts without its optimizer.
     @BeforeAll
     static void open(@TempDir Path generated) throws IOException {
         Files.createSymbolicLink(
@@ -54,19 +53,18 @@ class QuickRunsTest {
     }
 
     @Test
-    void printsOfBothProcessesLandWithTheirTests() throws Exception {
-        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "a split needs two cores");
-        Judgement split = judged(python("print(len(nums), target)"));
-        Judgement single = judge.verdict(PROBLEM, python("print(len(nums), target)"));
+    void allTestsRunInOneProcess() throws Exception {
+        Judgement usual = judged(python("print(len(nums), target)"));
+        Judgement plain = judge.verdict(PROBLEM, python("print(len(nums), target)"));
 
-        assertThat(split.verdict()).isEqualTo(Verdict.ACCEPTED);
-        assertThat(split.cases())
+        assertThat(usual.verdict()).isEqualTo(Verdict.ACCEPTED);
+        assertThat(usual.cases())
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("cpuMicros")
-                .isEqualTo(single.cases());
+                .isEqualTo(plain.cases());
         assertThat(judged(python("print(len(calls))")).cases())
                 .as("the first test of each process")
                 .filteredOn(test -> test.printed().strip().equals("1"))
-                .hasSize(2);
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -76,19 +74,19 @@ class QuickRunsTest {
                 "if nums[-2] == 900_000_001: raise ValueError",
                 "seen = vars(sys).setdefault('leaked', {})"
             })
-    void aSplitRunFailsOnTheSameTestAsASingleProcess(String mistake) throws Exception {
-        Judgement split = judged(python(mistake));
-        Judgement single = judge.verdict(PROBLEM, python(mistake), PROBLEM.limits().cpuMax());
+    void aRunFailsOnTheSameTestWithAndWithoutShortcuts(String mistake) throws Exception {
+        Judgement usual = judged(python(mistake));
+        Judgement plain = judge.verdict(PROBLEM, python(mistake), PROBLEM.limits().cpuMax());
 
-        assertThat(split.verdict())
-                .isEqualTo(single.verdict())
+        assertThat(usual.verdict())
+                .isEqualTo(plain.verdict())
                 .isIn(Verdict.WRONG_ANSWER, Verdict.RUN_TIME_ERROR);
-        assertThat(split.failure().orElseThrow().test())
-                .isEqualTo(single.failure().orElseThrow().test());
+        assertThat(usual.failure().orElseThrow().test())
+                .isEqualTo(plain.failure().orElseThrow().test());
     }
 
     @Test
-    void codeThatCanRememberCallsIsNeverSplit() throws Exception {
+    void codeRemembersAllEarlierCalls() throws Exception {
         int tests = judged(python("pass")).cases().size();
         String source =
                 "count = []\n"

@@ -22,6 +22,7 @@ import onsite.exercise.Verdict;
 import onsite.workshop.Workplace;
 import onsite.workshop.language.Compilation;
 import onsite.workshop.language.StandardProgram;
+import onsite.workshop.sandbox.MachineTrouble;
 
 /// Judges a submission with a package.
 final class KattisJudge {
@@ -61,6 +62,11 @@ final class KattisJudge {
                     .judgement();
         } catch (Unusable e) {
             return judgeError(pack, submission.language(), e.sentence());
+        } catch (IOException e) {
+            return judgeError(
+                    pack,
+                    submission.language(),
+                    MachineTrouble.behind(e).orElseThrow(() -> e).sentence());
         }
     }
 

@@ -23,6 +23,7 @@ import onsite.labs.world.Request;
 import onsite.labs.world.Story;
 import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
+import onsite.workshop.sandbox.MachineTrouble;
 
 /// Judges submissions for one stage, and turns a [LabResult] into a judgement and [back][#read].
 ///
@@ -68,8 +69,7 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
         } catch (IOException e) {
             return judgement(
                     submission,
-                    new LabResult.Undecided(
-                            "Onsite couldn't run your code: " + e.getMessage() + "."),
+                    new LabResult.Undecided(MachineTrouble.explain(e, submission)),
                     start);
         }
     }

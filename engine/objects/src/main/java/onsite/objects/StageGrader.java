@@ -29,8 +29,7 @@ import onsite.objects.StageResult.Failure;
 import onsite.objects.review.Finding;
 import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import onsite.workshop.sandbox.MachineTrouble;
 
 /// Plays the scenarios of a stage with the classes that somebody submitted.
 ///
@@ -44,8 +43,6 @@ public record StageGrader(
         implements Grader {
     private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*.*?\\*/", Pattern.DOTALL);
     private static final Pattern NAME = Pattern.compile("\\b[A-Za-z_]\\w*");
-
-    private static final Logger log = LoggerFactory.getLogger(StageGrader.class);
 
     @Override
     public Judgement grade(Submission submission, Scope scope, Progress progress)
@@ -101,9 +98,7 @@ public record StageGrader(
             }
             return judgement(submission, result, reviewing.findings(), start);
         } catch (IOException e) {
-            log.error("{} can't be judged", submission.exercise(), e);
-            return unplayed(
-                    submission, Verdict.JUDGE_ERROR, "Onsite couldn't run your classes: " + e);
+            return unplayed(submission, Verdict.JUDGE_ERROR, MachineTrouble.explain(e, submission));
         }
     }
 

@@ -58,10 +58,6 @@ final class Workers {
         }
     }
 
-    synchronized boolean isOneFree() {
-        return free > 0;
-    }
-
     boolean someoneWaits() {
         return queue.size() > 0;
     }

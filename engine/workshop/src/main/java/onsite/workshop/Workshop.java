@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.exercise.Progress;
 import onsite.workshop.language.CompileWorkers;
@@ -20,6 +21,7 @@ import onsite.workshop.language.PythonSupport;
 import onsite.workshop.language.StandardLanguages;
 import onsite.workshop.language.Toolchain;
 import onsite.workshop.run.StandardRunner;
+import onsite.workshop.sandbox.MachineTrouble;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.Sandboxes;
 import onsite.workshop.sandbox.SharedLibraries;
@@ -146,11 +148,6 @@ public final class Workshop implements AutoCloseable {
                 || tools.explaining().someoneWaits();
     }
 
-    /// Whether a worker has nothing to do.
-    public boolean isCoreFree() {
-        return verdicts.isOneFree();
-    }
-
     /// Such as `bubblewrap+cgroup1`.
     public String sandbox() {
         return sandbox.description();
@@ -193,7 +190,13 @@ public final class Workshop implements AutoCloseable {
                 sandbox.description(),
                 sandbox.isolates(),
                 languages().stream().map(LanguageSupport::toolchain).toList(),
-                warnings);
+                Stream.concat(
+                                List.copyOf(warnings).stream(),
+                                Stream.of(cache, tools.toolchains())
+                                        .distinct()
+                                        .flatMap(folder ->
+                                                MachineTrouble.foreseenIn(folder).stream()))
+                        .toList());
     }
 
     @Override

@@ -23,6 +23,7 @@ import onsite.exercise.Verdict;
 import onsite.workshop.Workplace;
 import onsite.workshop.Workshop;
 import onsite.workshop.language.Compilation;
+import onsite.workshop.sandbox.MachineTrouble;
 
 /// Judges repairs of one program.
 ///
@@ -57,8 +58,7 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
                 }
             };
         } catch (IOException e) {
-            return judging.refused(
-                    Verdict.JUDGE_ERROR, "Onsite couldn't run the program: " + e.getMessage());
+            return judging.refused(Verdict.JUDGE_ERROR, MachineTrouble.explain(e, submission));
         }
     }
 

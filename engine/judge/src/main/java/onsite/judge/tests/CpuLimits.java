@@ -5,17 +5,18 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
 import onsite.exercise.Limits;
 import onsite.exercise.Problem;
+import onsite.workshop.sandbox.CacheFile;
 
 /// The CPU limit of a test, measured on the machine that judges: a multiple of what the reference
 /// in that language needs for its slowest test, so that slow and fast machines reach the same
@@ -75,12 +76,11 @@ public final class CpuLimits {
     public void remember(Problem problem, Language language, long slowestMicros)
             throws IOException {
         String key = key(problem, language);
-        Files.writeString(
-                folder.resolve(key),
-                slowestMicros + "\n",
-                StandardCharsets.US_ASCII,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+        String lines =
+                Stream.concat(measurements(key).stream(), Stream.of(slowestMicros))
+                        .map(micros -> micros + "\n")
+                        .collect(Collectors.joining());
+        CacheFile.write(folder.resolve(key), lines.getBytes(StandardCharsets.US_ASCII));
         known.remove(key);
     }
 
@@ -157,11 +157,12 @@ public final class CpuLimits {
         }
     }
 
-    /// The slowest test of each measurement in microseconds, one per line.
+    /// The slowest test of each measurement in microseconds, one per line. Skips damaged lines.
     private List<Long> measurements(String key) throws IOException {
         Path file = folder.resolve(key);
         return Files.exists(file)
-                ? Files.readAllLines(file, StandardCharsets.US_ASCII).stream()
+                ? Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+                        .filter(line -> line.matches("[0-9]{1,15}"))
                         .map(Long::valueOf)
                         .toList()
                 : List.of();

@@ -2,6 +2,7 @@ package onsite.judge.tests;
 
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -9,9 +10,7 @@ import java.io.OutputStreamWriter;
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -28,6 +27,7 @@ import java.util.zip.GZIPOutputStream;
 import onsite.exercise.Example;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
+import onsite.workshop.sandbox.CacheFile;
 import org.jspecify.annotations.Nullable;
 
 /// The tests of each package version: in memory while there is room, on disk for ever after, made
@@ -77,7 +77,7 @@ public final class TestSets {
                 Path file = folder.resolve(key + ".gz");
                 try {
                     known = read(file);
-                } catch (NoSuchFileException _) {
+                } catch (IOException _) { // missing or damaged
                     known = classified(problem, made(problem));
                     write(known, file);
                     deleteOthers(problem, file);
@@ -239,12 +239,10 @@ public final class TestSets {
     }
 
     private static void write(List<TestCase> tests, Path file) throws IOException {
-        Path unfinished = Files.createTempFile(file.getParent(), "tests", ".tmp");
+        var bytes = new ByteArrayOutputStream();
         try (var out =
                 new BufferedWriter(
-                        new OutputStreamWriter(
-                                new FastGzip(Files.newOutputStream(unfinished)),
-                                StandardCharsets.UTF_8))) {
+                        new OutputStreamWriter(new FastGzip(bytes), StandardCharsets.UTF_8))) {
             for (TestCase test : tests) {
                 out.append(test.kind().name()).append('\n');
                 out.append(test.name()).append('\n');
@@ -254,11 +252,7 @@ public final class TestSets {
                 out.append(test.followUp()).append('\n');
             }
         }
-        Files.move(
-                unfinished,
-                file,
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        CacheFile.write(file, bytes.toByteArray());
     }
 
     private static List<TestCase> read(Path file) throws IOException {
@@ -278,6 +272,8 @@ public final class TestSets {
                                 in.readLine(),
                                 in.readLine()));
             }
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + " is damaged", e);
         }
         return List.copyOf(tests);
     }

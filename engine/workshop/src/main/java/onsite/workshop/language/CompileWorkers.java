@@ -94,8 +94,7 @@ public final class CompileWorkers implements AutoCloseable {
                 }
             }
             return attempt(slot, mode, files)
-                    .orElseGet(() ->
-                            rejected("the compiler ended without an answer, again and again"));
+                    .orElseThrow(() -> new IOException("the compiler was killed repeatedly"));
         } finally {
             idle.push(slot);
         }

@@ -2,16 +2,20 @@ package onsite.workshop.language;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import onsite.exercise.Judgement.CompilerMessage;
+import onsite.workshop.sandbox.MachineTrouble;
 
 /// Reads what a compiler printed in the usual form, `file:line:column: message`.
 final class CompilerLines {
     private static final Pattern MESSAGE =
             Pattern.compile(
                     "(?:\\S*/)?([\\w.+-]+\\.\\w+):(\\d+):(?:(\\d+):)? (?:(?:fatal )?error: )?(.*)");
+    private static final Pattern UNREADABLE_LIBRARY =
+            Pattern.compile("\\S+ could not import \\S+ \\(open /");
     private static final int MESSAGES_MAX = 20;
 
     private CompilerLines() {}
@@ -38,6 +42,17 @@ final class CompilerLines {
             messages.add(new CompilerMessage("", 0, 0, true, withoutPlace(outcome)));
         }
         return messages;
+    }
+
+    /// The line that blames the machine. Messages about the source can quote anything, so they
+    /// count only where one of our own libraries can't be opened.
+    static Optional<String> trouble(String said) {
+        boolean blamesSource = said.lines().anyMatch(MESSAGE.asMatchPredicate());
+        return said.lines()
+                .filter(line -> !blamesSource || UNREADABLE_LIBRARY.matcher(line).lookingAt())
+                .filter(line -> !line.contains("/tmp/cc")) // gcc filled the sandbox's own /tmp
+                .filter(line -> MachineTrouble.in(line).isPresent())
+                .findFirst();
     }
 
     private static String withoutPlace(ConfinedCompiler.Outcome outcome) {

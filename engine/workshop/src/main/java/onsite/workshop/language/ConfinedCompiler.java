@@ -55,6 +55,7 @@ final class ConfinedCompiler {
     /// @param said by the compiler, shortened
     record Outcome(Optional<Path> folder, String said, Exit exit) {}
 
+    /// @throws IOException also if the compiler keeps failing because of the machine
     Outcome compile(Call call) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory(builds, "native");
         boolean done = false;
@@ -62,11 +63,14 @@ final class ConfinedCompiler {
             open(folder);
             fill(Files.createDirectory(folder.resolve("src")), call.sources());
             Attempt attempt = attempt(folder, call);
-            for (int i = 1; i < ATTEMPTS_MAX && attempt.endedFromOutside(); i++) {
+            for (int i = 1; i < ATTEMPTS_MAX && attempt.trouble().isPresent(); i++) {
                 // Each attempt has a user of its own, who could not write over what the last one
                 // left.
                 BuildFolder.delete(folder.resolve("out"));
                 attempt = attempt(folder, call);
+            }
+            if (attempt.trouble().isPresent()) {
+                throw new IOException(attempt.trouble().orElseThrow());
             }
             done =
                     attempt.exit().status() == 0
@@ -82,8 +86,14 @@ final class ConfinedCompiler {
     }
 
     private record Attempt(String said, Exit exit, boolean tooSlow) {
-        boolean endedFromOutside() {
-            return exit.killed() && !exit.outOfMemory() && !tooSlow;
+        /// Why it failed, if the source isn't to blame.
+        Optional<String> trouble() {
+            if (exit.status() == 0 || exit.outOfMemory() || tooSlow) {
+                return Optional.empty();
+            }
+            return exit.killed()
+                    ? Optional.of("the compiler was killed repeatedly")
+                    : CompilerLines.trouble(said);
         }
     }
 

@@ -50,9 +50,13 @@ final class GoMessages {
             return Optional.empty();
         }
         String sentence =
-                "the library %s is missing: Onsite has the common packages of Go's standard"
-                                .formatted(path.group(1))
-                        + " library, and emirpasic/gods (its v2 needs Go 1.21)";
+                GoImports.isRefused(path.group(1))
+                        ? "Onsite leaves out the package "
+                                + path.group(1)
+                                + " on purpose: code here can't use the network, C, other programs or the host's files"
+                        : "the library "
+                                + path.group(1)
+                                + " is missing: Onsite has Go's standard library, and emirpasic/gods (its v2 needs Go 1.21)";
         return Optional.of(
                 new CompilerMessage(
                         message.file(), message.line(), message.column(), true, sentence));

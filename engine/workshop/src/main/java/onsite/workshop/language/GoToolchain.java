@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
@@ -19,15 +20,15 @@ import onsite.workshop.sandbox.CacheFile;
 import onsite.workshop.sandbox.Confinement.Mount;
 import onsite.workshop.sandbox.ShellQuoting;
 
-/// The Go compiler and linker with everything that they need compiled beforehand: the part of the
-/// standard library that submissions may import, and the harness. A package of [GoGods] is compiled
-/// when the first submission imports it.
+/// The Go compiler and linker with everything that they need compiled beforehand: the common
+/// packages of the standard library, and the harness. Any other package, of the standard library or
+/// of [GoGods], is compiled when the first submission imports it.
 ///
 /// The compiler and the linker are called directly. `go build` would decide again, for every
 /// submission, that the standard library is up to date, and wants a cache that it can write to. No
 /// `#cgo` line or build directive has a say either.
 final class GoToolchain implements AutoCloseable {
-    private static final List<String> IMPORTABLE =
+    private static final List<String> COMMON =
             List.of(
                     "bufio",
                     "bytes",
@@ -96,7 +97,7 @@ final class GoToolchain implements AutoCloseable {
     /// @param cache the judge's folder
     GoToolchain(GoRelease release, Path cache) {
         this.release = release;
-        int contents = (GoBridge.resource("harness.go") + IMPORTABLE).hashCode();
+        int contents = (GoBridge.resource("harness.go") + COMMON).hashCode();
         this.folder =
                 cache.toAbsolutePath()
                         .resolve("go-" + release.version() + "-" + Integer.toHexString(contents));
@@ -116,7 +117,12 @@ final class GoToolchain implements AutoCloseable {
     /// @param sources by name, with other files that the program reads
     ConfinedCompiler.Call call(Map<String, String> sources)
             throws IOException, InterruptedException {
-        var importcfg = new StringBuilder(importcfg());
+        var importcfg = new StringBuilder(importcfg(folder.resolve(PACKAGES)));
+        for (String path : GoImports.standard(sources.values(), root(), COMMON)) {
+            if (importcfg.indexOf("packagefile " + path + "=") < 0) {
+                importcfg.append(importcfg(compiledStandard(path)));
+            }
+        }
         for (String path : GoGods.neededBy(sources, release)) {
             Path archive = compiledGods(path, importcfg.toString());
             importcfg.append("packagefile %s=%s\n".formatted(path, archive));
@@ -150,14 +156,49 @@ final class GoToolchain implements AutoCloseable {
 
     /// The locations of the compiled packages, in the compiler's and the linker's format. Never
     /// stored, because the cache may move.
-    private String importcfg() throws IOException {
-        return Files.readAllLines(folder.resolve(PACKAGES)).stream()
+    private String importcfg(Path packages) throws IOException {
+        return Files.readAllLines(packages).stream()
                 .map(line ->
                         "packagefile "
                                 + line.replaceFirst(
                                         "=", "=" + Matcher.quoteReplacement(folder + "/"))
                                 + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /// Takes some seconds the first time. Go's builds are reproducible, so the new archives fit the
+    /// common ones.
+    ///
+    /// @return a file like [#PACKAGES], with what the common packages don't include
+    private Path compiledStandard(String path) throws IOException, InterruptedException {
+        Path home = folder.resolve("more").resolve(path.replace('/', '_'));
+        Path packages = home.resolve(PACKAGES);
+        forgetIfIncomplete(packages);
+        CacheFile.makeOnce(
+                packages,
+                () -> {
+                    Set<String> common =
+                            Files.readAllLines(folder.resolve(PACKAGES)).stream()
+                                    .map(line -> line.substring(0, line.indexOf('=')))
+                                    .collect(Collectors.toSet());
+                    List<String> lines = compileInto(home, List.of(path), common);
+                    CacheFile.write(
+                            packages, String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+                });
+        return packages;
+    }
+
+    /// Cache cleaners delete single files.
+    private void forgetIfIncomplete(Path packages) throws IOException {
+        if (Files.exists(packages)
+                && Files.readAllLines(packages).stream()
+                        .anyMatch(line ->
+                                folder.resolve(line.substring(line.indexOf('=') + 1))
+                                                .toFile()
+                                                .length()
+                                        == 0)) {
+            Files.deleteIfExists(packages);
+        }
     }
 
     /// @param importcfg lists everything that the package imports
@@ -187,7 +228,7 @@ final class GoToolchain implements AutoCloseable {
         command.addAll(List.of("-trimpath", folder.toString(), "-lang", release.languageVersion()));
         command.addAll(List.of("-importcfg", importcfg.toString(), "-o", unfinished.toString()));
         sources.forEach(source -> command.add(source.toString()));
-        run(command);
+        run(command, folder);
         Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
     }
 
@@ -206,30 +247,30 @@ final class GoToolchain implements AutoCloseable {
     /// Compiles the standard library and the harness, once for each version of Go. Takes seconds,
     /// or a minute.
     void prepare() throws IOException, InterruptedException {
+        forgetIfIncomplete(folder.resolve(PACKAGES));
         CacheFile.makeOnce(folder.resolve(PACKAGES), this::compileLibrary);
-        Path buildCache = folder.resolve(BUILD_CACHE);
-        if (Files.exists(buildCache)) {
-            BuildFolder.delete(buildCache);
+        BuildFolder.delete(folder.resolve(BUILD_CACHE)); // where older versions kept it
+    }
+
+    /// @return a line `path=archive` for each of the packages and their dependencies
+    private List<String> compileInto(Path home, List<String> paths, Set<String> except)
+            throws IOException, InterruptedException {
+        Files.createDirectories(home);
+        var lines = new ArrayList<String>();
+        for (String line : listExports(paths, home).lines().toList()) {
+            String[] parts = line.split("=", 2);
+            if (!parts[1].isEmpty() && !except.contains(parts[0])) { // unsafe has no archive
+                Path archive = home.resolve(parts[0].replace('/', '_') + ".a");
+                CacheFile.write(archive, Files.readAllBytes(Path.of(parts[1])));
+                lines.add(parts[0] + "=" + folder.relativize(archive));
+            }
         }
+        BuildFolder.delete(home.resolve(BUILD_CACHE));
+        return lines;
     }
 
     private void compileLibrary() throws IOException, InterruptedException {
-        String listed = listExports();
-        Path packages = Files.createDirectories(folder.resolve("std"));
-        var lines = new ArrayList<String>();
-        for (String line : listed.lines().toList()) {
-            int equals = line.indexOf('=');
-            String name = line.substring(0, equals);
-            if (equals + 1 == line.length()) {
-                continue; // unsafe has nothing to link
-            }
-            String archive = name.replace('/', '_') + ".a";
-            Files.copy(
-                    Path.of(line.substring(equals + 1)),
-                    packages.resolve(archive),
-                    StandardCopyOption.REPLACE_EXISTING);
-            lines.add(name + "=std/" + archive);
-        }
+        var lines = new ArrayList<>(compileInto(folder.resolve("std"), COMMON, Set.of()));
         Path importcfg =
                 Files.write(
                         folder.resolve("importcfg.std"),
@@ -243,40 +284,44 @@ final class GoToolchain implements AutoCloseable {
                 String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Compiles what is importable and what that needs, one `path=archive` a line. A package that
-    /// came with a later release is left out.
-    private String listExports() throws IOException, InterruptedException {
+    /// Compiles packages and what they need, one `path=archive` a line. A package that came with a
+    /// later release is left out.
+    private String listExports(List<String> paths, Path home)
+            throws IOException, InterruptedException {
         String go = root().resolve("bin/go").toString();
-        Set<String> present = run(List.of(go, "list", "std")).lines().collect(Collectors.toSet());
+        Set<String> present =
+                run(List.of(go, "list", "std"), home).lines().collect(Collectors.toSet());
         var command = new ArrayList<>(List.of(go, "list", "-export", "-deps"));
         command.addAll(List.of("-trimpath", "-gcflags=all=" + NO_DEBUGGER));
         command.addAll(List.of("-f", "{{.ImportPath}}={{.Export}}"));
-        IMPORTABLE.stream().filter(present::contains).forEach(command::add);
-        return run(command);
+        if (!command.addAll(paths.stream().filter(present::contains).toList())) {
+            return "";
+        }
+        return run(command, home);
     }
 
-    private String run(List<String> command) throws IOException, InterruptedException {
+    /// @param home gets the Go command's cache
+    private String run(List<String> command, Path home) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
-        builder.environment().putAll(environment());
-        Path errors = Files.createTempFile(folder, "errors", "");
-        builder.redirectError(errors.toFile());
+        builder.environment().putAll(environment(home));
         Process process = builder.start();
         running = Optional.of(process);
         if (closed) {
             close(); // it came in between
         }
         process.getOutputStream().close();
+        // Not through a file, which a full disk would leave empty.
+        CompletableFuture<List<String>> errors =
+                CompletableFuture.supplyAsync(
+                        () -> process.errorReader().lines().toList(),
+                        Thread.ofPlatform().daemon()::start);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (!process.waitFor(5, TimeUnit.MINUTES) || process.exitValue() != 0) {
-            process.destroyForcibly();
+            process.toHandle().destroyForcibly(); // leaves its streams open
             throw new IOException(
                     "Go could not be prepared: "
-                            + Files.readString(errors)
-                                    .lines()
-                                    .limit(5)
-                                    .collect(Collectors.joining("; ")));
+                            + errors.join().stream().limit(5).collect(Collectors.joining("; ")));
         }
-        Files.delete(errors);
         return output;
     }
 
@@ -293,7 +338,7 @@ final class GoToolchain implements AutoCloseable {
         });
     }
 
-    private Map<String, String> environment() {
+    private Map<String, String> environment(Path home) {
         return Map.of(
                 "GOROOT", root().toString(), // whatever ours says
                 "CGO_ENABLED", "0",
@@ -302,7 +347,7 @@ final class GoToolchain implements AutoCloseable {
                 "GOPROXY", "off",
                 "GO111MODULE", "off",
                 "GOPATH", folder.resolve("path").toString(), // holds nothing to be taken for std
-                "GOCACHE", folder.resolve(BUILD_CACHE).toString(),
+                "GOCACHE", home.resolve(BUILD_CACHE).toString(),
                 "GOENV", "off");
     }
 }

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public final class PythonSupport implements LanguageSupport {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String QUESTION =
-            "import sys,os;print('%d.%d.%d'%sys.version_info[:3]);print(os.path.realpath(sys.executable));print(os.path.dirname(os.__file__))";
+            "import sys,os;print('%d.%d.%d'%sys.version_info[:3]);print(os.path.realpath(sys.executable));print(os.path.dirname(os.__file__));print(sys.modules['_frozen_importlib_external'].MAGIC_NUMBER.hex())";
 
     private final Lazy<Installation> installation;
     private final WarmPool pool;
@@ -85,7 +86,7 @@ public final class PythonSupport implements LanguageSupport {
                                 Programs.outputOf(
                                         List.of(python.toString(), "-I", "-S", "-c", QUESTION)))
                         .map(output -> output.lines().toList());
-        if (answer.isEmpty() || answer.get().size() < 3 || !isRecent(answer.get().get(0))) {
+        if (answer.isEmpty() || answer.get().size() < 4 || !isRecent(answer.get().get(0))) {
             return Installation.MISSING;
         }
         Path interpreter = Path.of(answer.get().get(1));
@@ -103,7 +104,7 @@ public final class PythonSupport implements LanguageSupport {
         mounts.add(Mount.same(interpreter));
         mounts.add(Mount.same(library));
         mounts.addAll(libraries.mounts(binaries));
-        Path compiled = compiledHarness(interpreter, answer.get().get(0));
+        Path compiled = compiledHarness(interpreter, answer.get().get(0), answer.get().get(3));
         mounts.add(Mount.same(compiled));
         return new Installation(
                 Toolchain.found(Language.PYTHON, answer.get().get(0), interpreter),
@@ -112,9 +113,11 @@ public final class PythonSupport implements LanguageSupport {
     }
 
     /// Compiling the harness would take a third of every interpreter's start.
-    private Path compiledHarness(Path interpreter, String version) {
+    ///
+    /// @param magic the first bytes of its bytecode, in hex. A release candidate has other ones
+    private Path compiledHarness(Path interpreter, String version, String magic) {
         Path bytecode = harness.resolveSibling(version + "-harness.pyc");
-        if (!Files.exists(bytecode)) {
+        if (!startsWith(bytecode, magic)) {
             var _ =
                     Programs.outputOf(
                             List.of(
@@ -126,7 +129,17 @@ public final class PythonSupport implements LanguageSupport {
                                     harness.toString(),
                                     bytecode.toString()));
         }
-        return bytecode.toFile().setReadable(true, false) ? bytecode : harness;
+        return startsWith(bytecode, magic) && bytecode.toFile().setReadable(true, false)
+                ? bytecode
+                : harness;
+    }
+
+    private static boolean startsWith(Path file, String hex) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return HexFormat.of().formatHex(in.readNBytes(hex.length() / 2)).equals(hex);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private static boolean isRecent(String version) {

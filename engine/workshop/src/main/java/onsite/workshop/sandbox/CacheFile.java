@@ -68,12 +68,16 @@ public final class CacheFile {
         }
         Files.createDirectories(file.getParent());
         Path unfinished = Files.createTempFile(file.getParent(), "new", ".tmp");
-        Files.write(unfinished, content);
-        unfinished.toFile().setReadable(true, false);
-        return Files.move(
-                unfinished,
-                file,
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        try {
+            Files.write(unfinished, content);
+            unfinished.toFile().setReadable(true, false);
+            return Files.move(
+                    unfinished,
+                    file,
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
     }
 }

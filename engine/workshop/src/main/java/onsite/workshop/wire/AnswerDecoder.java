@@ -130,7 +130,7 @@ public final class AnswerDecoder {
             if (!json.hasToken(JsonToken.VALUE_NUMBER_INT)
                     || json.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
                 throw new WrongShapeException(
-                        "a node's value has to be an int, not %.100s".formatted(json.getText()));
+                        "a node's value has to be an int, not %.100s".formatted(described(json)));
             }
             table.addNode(json.getLongValue());
             requireRoom(table.size(), room);
@@ -154,6 +154,15 @@ public final class AnswerDecoder {
                                     + table.value(node));
         }
         return table;
+    }
+
+    private static String described(JsonParser json) throws IOException {
+        return switch (json.currentToken()) {
+            case VALUE_STRING -> "the string " + JSON.writeValueAsString(json.getText());
+            case START_ARRAY -> "a list";
+            case START_OBJECT -> "a dictionary";
+            case null, default -> json.getText();
+        };
     }
 
     private static void requireRoom(int numbers, int room) throws WrongShapeException {

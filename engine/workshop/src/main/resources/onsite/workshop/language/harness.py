@@ -596,22 +596,22 @@ class Test:
         return [whole[start:end].decode() for start, end in itertools.pairwise(ends)]
 
     def nodes(self, kind, values, links):
-        """Skips __init__ and has a loop for each kind, because building takes longer than most solutions."""
-        nodes = list(map(object.__new__, itertools.repeat(NODES[kind], len(values))))
+        """Calls the constructor, because a solution may have extended it."""
+        nodes = list(map(NODES[kind], values))
         self.given.append(nodes)
         numbered, links = [*nodes, None], iter(links)
         if kind == "ListNode":
-            for node, value, link in zip(nodes, values, links):
-                node.val, node.next = value, numbered[link]
+            for node, link in zip(nodes, links):
+                node.next = numbered[link]
         elif kind == "TreeNode":
-            for node, value, left, right in zip(nodes, values, links, links):
-                node.val, node.left, node.right = value, numbered[left], numbered[right]
+            for node, left, right in zip(nodes, links, links):
+                node.left, node.right = numbered[left], numbered[right]
         elif kind == "RandomNode":
-            for node, value, link, random in zip(nodes, values, links, links):
-                node.val, node.next, node.random = value, numbered[link], numbered[random]
+            for node, link, random in zip(nodes, links, links):
+                node.next, node.random = numbered[link], numbered[random]
         else:
-            for node, value, count in zip(nodes, values, links):
-                node.val, node.neighbors = value, [numbered[link] for link in itertools.islice(links, count)]
+            for node, count in zip(nodes, links):
+                node.neighbors = [numbered[link] for link in itertools.islice(links, count)]
         return numbered[0]
 
     def arguments(self, method, place):
@@ -1035,6 +1035,8 @@ class Session:
         given = {id(node) for nodes in test.given for node in nodes} if place.startswith("copy of ") else None
         name = place.removeprefix("copy of ").removesuffix("[:return]")
         position = [name for name, _ in method.parameters].index(name)
+        if place.endswith("[:return]") and (not isinstance(result, int) or isinstance(result, bool)):
+            raise WrongShape(f"it returned {result!r:.100}, but {name} has {len(arguments[position])} elements")
         argument = encode(method.parameters[position][1], arguments[position])
         return argument if place == name else [encode_result(method.result, result, given), argument]
 
