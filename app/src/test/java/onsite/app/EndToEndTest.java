@@ -119,8 +119,15 @@ class EndToEndTest {
                 .isEqualTo("solved");
     }
 
+    /// The first one builds a toolchain.
+    @Test
+    @Tag("slow")
+    void aThreadingKataIsJudgedInGo() throws Exception {
+        aThreadingKataIsJudged(Language.GO);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "GO")
     void aThreadingKataIsJudged(Language language) throws Exception {
         String folder = "threads/hit-counter/" + (language == Language.JAVA ? "" : language.id());
         String extension = "." + language.extension();
@@ -182,8 +189,14 @@ class EndToEndTest {
         assertVerdict("AC", squash.id().text(), language, repair.program().files());
     }
 
+    @Test
+    @Tag("long")
+    void anAssistedRoundIsJudgedInJava() throws Exception {
+        anAssistedRoundIsJudged(Language.JAVA);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "JAVA")
     void anAssistedRoundIsJudged(Language language) throws Exception {
         Assisted round =
                 AssistedFiles.read(CONTENT).all().stream()

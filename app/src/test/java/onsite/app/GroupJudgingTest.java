@@ -72,6 +72,7 @@ class GroupJudgingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aWorkerJudgesOtherKindsOfExercises() throws Exception {
         try (var group = serverThatDoesntJudge()) {

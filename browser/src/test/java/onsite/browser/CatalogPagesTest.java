@@ -10,6 +10,7 @@ import com.microsoft.playwright.options.SelectOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -31,6 +32,7 @@ final class CatalogPagesTest {
                 .toList();
     }
 
+    @Tag("long")
     @Test
     void roadmapShowsWhatWasSolved(Stage stage) {
         try (Visit visit = stage.visit()) {

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -73,6 +74,7 @@ final class KeepingTest {
             };
             """;
 
+    @Tag("long")
     @Test
     void twoTabsThatTypeAtOnceKeepBothTexts(Stage stage) {
         try (Visit visit = stage.visit()) {
@@ -143,6 +145,7 @@ final class KeepingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void anEarlierSubmissionIsShownComparedAndLoaded(Stage stage) {
         try (Visit visit = stage.visit()) {

@@ -122,6 +122,7 @@ final class KeyByKeyTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aBugSquash(Stage stage) {
         try (Visit visit = stage.visit()) {

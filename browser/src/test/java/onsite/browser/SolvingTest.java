@@ -5,6 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ final class SolvingTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"Python,py", "Go,go"})
     void otherLanguagesAreJudgedToo(String language, String extension, Stage stage) {
@@ -63,6 +65,7 @@ final class SolvingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void classProblemShowsItsCalls(Stage stage) {
         try (Visit visit = stage.visit()) {

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,6 +97,7 @@ final class TypingTest {
         }
     }
 
+    @Tag("long")
     @Test
     void codeAsLongAsOnsiteJudgesIsSavedTogetherWithAnEarlierVersion(Stage stage) {
         try (Visit visit = stage.visit()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -59,6 +60,7 @@ final class VerdictFirstTest {
         }
     }
 
+    @Tag("long")
     @Test
     void theSubmissionPageKeepsTheCodeInItsPlace(Stage stage) {
         try (Visit visit = submitted(stage)) {

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ final class WelcomeTest {
         }
     }
 
+    @Tag("long")
     @Test
     void skippingTheWelcomeLeadsToAProblem(@TempDir Path home, Stage stage) {
         try (Onsite onsite = Onsite.start(home);

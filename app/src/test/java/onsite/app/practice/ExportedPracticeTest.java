@@ -56,6 +56,7 @@ class ExportedPracticeTest {
         assertThat(exported(store)).isEqualTo(before);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void carryingExportsBackAndForthEndsAlike(long seed) throws Exception {

@@ -276,8 +276,8 @@ class FailureWordsTest {
                 .contains("C2's queue.take() returned 'A'", "take: Waits while there is none.");
     }
 
+    @Tag("long")
     @Test
-    @Tag("slow")
     void stepsShowNoInternalsOfLocks() throws Exception {
         assertThat(judged("expiring-cache", Language.JAVA, "broken/does-not-look-again.java"))
                 .contains("calls writeLock().lock()")

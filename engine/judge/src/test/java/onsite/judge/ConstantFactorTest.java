@@ -75,6 +75,7 @@ class ConstantFactorTest {
                 .isEqualTo(Duration.ofMillis(mostMillis));
     }
 
+    @Tag("long")
     @Test
     void aLargeEdgeCaseMayTakeSixTimesAsLongAsTheReference() {
         String slug = "koko-eating-bananas";

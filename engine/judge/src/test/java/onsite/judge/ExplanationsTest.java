@@ -281,6 +281,7 @@ class ExplanationsTest {
         }
     }
 
+    @Tag("long")
     @Test
     void wrongAnswersOfAPackageHaveCounterexamplesAndNobodyIsAccused() throws Exception {
         var measurement = new ExplanationsMeasurement(List.of(Fixture.problem("two-sum")));

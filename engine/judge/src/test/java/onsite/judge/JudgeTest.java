@@ -36,6 +36,7 @@ class JudgeTest {
         assertThat(Fixture.workshop().environment().isolates()).isTrue();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(Language.class)
     void starterCompilesAndIsWrong(Language language) {

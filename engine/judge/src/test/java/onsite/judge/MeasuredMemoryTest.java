@@ -210,6 +210,7 @@ class MeasuredMemoryTest {
         assertThat(row.measured()).isNotEqualTo(Optional.of(Growth.QUADRATIC));
     }
 
+    @Tag("long")
     @Test
     void whatIsTooSlowIsWeighedAtTheSizesThatItManages() {
         Judgement judgement =

@@ -19,9 +19,11 @@ import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The first submission to a problem, whose tests and limit nobody has needed so far.
+@Tag("slow")
 class PreparationTest {
     private final String version = "new" + UUID.randomUUID().toString().substring(0, 8);
 

@@ -31,6 +31,7 @@ class PrintsTest {
         printsBefore(language, "", body, Verdict.TIME_LIMIT_EXCEEDED);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(Language.class)
     void beforeASleep(Language language) throws InterruptedException {

@@ -63,6 +63,7 @@ class StatementsTest {
                 .isNotEqualTo(Outcome.CONFIRMED);
     }
 
+    @Tag("long")
     @Test
     void whatIsTooSlowIsComparedToo() throws Exception {
         Judgement truth = judged(QUADRATIC, Growth.QUADRATIC);

@@ -102,6 +102,7 @@ class KattisCheckTest {
                                 "invalid_input/deep/wrong.in is taken, and has to be refused"));
     }
 
+    @Tag("long")
     @Test
     void aStatedTimeLimitThatDoesNotKeepItsDistancesIsNoted(@TempDir Path parent)
             throws IOException, InterruptedException {

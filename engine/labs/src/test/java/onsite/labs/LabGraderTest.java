@@ -293,6 +293,7 @@ class LabGraderTest {
                         "Entry.term can't be sent"));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("mistakes")
     void codeThatGoesWrongGetsASentence(

@@ -66,6 +66,7 @@ class ObjectDesignsTest {
         assertThat(ALL.designs()).isNotEmpty();
     }
 
+    @Tag("long")
     @Test
     void authorsLearnWhatIsWrong() throws Exception {
         ObjectDesign lot = design("parking-lot");
@@ -131,6 +132,7 @@ class ObjectDesignsTest {
     }
 
     /// Greedy change fails here only if somebody paid with many coins.
+    @Tag("long")
     @Test
     void stepsGetShorterToo() throws Exception {
         DesignStage stage = design("vending-machine").stages().get(1);

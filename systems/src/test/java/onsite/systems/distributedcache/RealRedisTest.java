@@ -101,6 +101,7 @@ class RealRedisTest {
 
     /// Two clients take turns, so one can change what the other watches. At the end, a node dies:
     /// its copies must have changed in the same way.
+    @Tag("long")
     @Test
     void repliesAndCopiesEqualThoseOfRedis() throws Exception {
         List<String> templates =

@@ -28,6 +28,7 @@ class WarmUpTest {
     @TempDir Path folder;
 
     /// A server only prints a line if its warm-up fails, so no other test would notice.
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("onsite.systems.run.SystemGuide#all")
     void everySystemRehearsesAndCleansUp(SystemGuide guide) throws Exception {
