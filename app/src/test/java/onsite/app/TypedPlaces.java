@@ -170,7 +170,7 @@ final class TypedPlaces implements AutoCloseable {
                                     () ->
                                             parts(
                                                     api.get(application + "/write/status").body(),
-                                                    "(Hi[^\n]*)")));
+                                                    "(Hi[ ,][^\n]*)")));
             default -> money("currency=" + kind.substring("money ".length()));
         };
     }
