@@ -168,7 +168,6 @@ public final class Judge implements AutoCloseable {
     public Judgement judge(Problem problem, Submission submission, Scope scope, Progress progress)
             throws InterruptedException {
         return inTurn(
-                problem,
                 submission,
                 progress,
                 place -> judging.judge(place, problem, submission, scope, progress));
@@ -180,7 +179,6 @@ public final class Judge implements AutoCloseable {
     /// @return Judge Error if our own machinery or the package fails
     public Judgement verdict(Problem problem, Submission submission) throws InterruptedException {
         return inTurn(
-                problem,
                 submission,
                 Progress.NONE,
                 place -> judging.verdict(place, problem, submission, Optional.empty()));
@@ -190,7 +188,6 @@ public final class Judge implements AutoCloseable {
     public Judgement verdict(Problem problem, Submission submission, Duration cpuLimit)
             throws InterruptedException {
         return inTurn(
-                problem,
                 submission,
                 Progress.NONE,
                 place -> judging.verdict(place, problem, submission, Optional.of(cpuLimit)));
@@ -200,7 +197,7 @@ public final class Judge implements AutoCloseable {
         Judgement take(Workplace place) throws IOException, InterruptedException, PackageFault;
     }
 
-    private Judgement inTurn(Problem problem, Submission submission, Progress progress, Turn turn)
+    private Judgement inTurn(Submission submission, Progress progress, Turn turn)
             throws InterruptedException {
         try (Workplace place = workshop.enter(progress)) {
             return turn.take(place);
