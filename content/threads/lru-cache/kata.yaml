@@ -21,6 +21,7 @@ words:
 programs:
   - about: The cache is full. T1 adds C and T2 adds D.
     promise:
+      Lost update: Adds the value, or replaces the old one.
       instead of null: Capacity | Eviction
       instead of None: Capacity | Eviction
       instead of 0, false: Capacity | Eviction

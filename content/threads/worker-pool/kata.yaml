@@ -46,6 +46,8 @@ programs:
     prints: (A|B|C) (A|B|C) (A|B|C) closed
   - about: Two workers run two tasks at the same time. The tasks wait for each other, and for the thread that calls close.
     promise:
+      has a barrier: Workers
+      hangs + .close(: Completeness
       hangs: Workers | Completeness
     create: var pool = new WorkerPool(2); var all = new Phaser(3)
     threads:
@@ -60,6 +62,7 @@ programs:
     prints: closed
   - about: A worker has run a task. Then two tasks need both workers at the same time.
     promise:
+      has a barrier: Workers
       hangs: Workers | Completeness
     create: var pool = new WorkerPool(2); var both = new Phaser(2)
     threads:
@@ -88,6 +91,7 @@ programs:
     prints: start (start end|end start) (start end|end start) end closed
   - about: One worker is busy until four later tasks have run. The other worker has to run them.
     promise:
+      has a barrier: Workers
       hangs: Workers | Completeness
     large: true
     create: var pool = new WorkerPool(2); var all = new Phaser(2)
@@ -97,6 +101,7 @@ programs:
     prints: (A |B )*last (A )*closed
   - about: One worker is busy until two later tasks have run. The other one runs a slow task, and then has to run both.
     promise:
+      has a barrier: Workers
       hangs: Workers | Completeness
     large: true
     create: var pool = new WorkerPool(2); var all = new Phaser(2)
@@ -106,6 +111,7 @@ programs:
     prints: closed
   - about: Three workers are idle. Then three tasks wait for each other and for T, twice.
     promise:
+      has a barrier: Workers
       hangs: Workers | Completeness
     large: true
     create: var pool = new WorkerPool(3); var all = new Phaser(4)
@@ -115,6 +121,7 @@ programs:
     prints: closed
   - about: Both workers are busy when T calls close. Two more tasks then need both of them.
     promise:
+      has a barrier: Workers
       hangs: Workers | Completeness
     large: true
     create: var pool = new WorkerPool(2); var all = new Phaser(2)
@@ -123,6 +130,7 @@ programs:
     prints: done done closed
   - about: Forty workers run forty tasks that wait for each other and for T.
     promise:
+      has a barrier: Workers
       hangs: Workers | Completeness
     large: true
     create: var pool = new WorkerPool(40); var all = new Phaser(41)

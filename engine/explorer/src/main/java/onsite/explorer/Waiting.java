@@ -110,11 +110,15 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
 
     private String about(Predicate<Stuck> which, String words) {
         List<String> threads = stuck.stream().filter(which).map(Stuck::thread).toList();
-        return threads.isEmpty() ? "" : " " + names(threads) + " " + words;
+        return threads.isEmpty()
+                ? ""
+                : " " + names(threads).replaceFirst("^the ", "The ") + " " + words;
     }
 
     private static String names(List<String> threads) {
-        return threads.size() > NAMES_MAX ? threads.size() + " threads" : Wording.all(threads);
+        return threads.size() > NAMES_MAX
+                ? threads.size() + " threads"
+                : Wording.all(threads).replace(Kata.Program.AFTERWARDS, "the test");
     }
 
     private List<String> stepsOf(Stuck thread) {

@@ -145,7 +145,17 @@ final class WrongOutput {
                 + (repeats ? "another " : "")
                 + next.stream().map(this::explained).collect(Collectors.joining(" or "))
                 + "."
-                + (isLate ? " " + thread(later, "The test") + " prints that only later." : "");
+                + (isLate ? " " + thread(later, "The test") + " prints that only later." : "")
+                + (isLate ? onlyOrder() : "");
+    }
+
+    /// Says whom the early word overtook, if only one short order is right.
+    private String onlyOrder() {
+        return expected.size() > 2
+                        && expected.size() <= WORDS_MAX
+                        && program.prints().equals(Optional.of(String.join(" ", expected)))
+                ? " The right order is " + String.join(", ", expected) + "."
+                : "";
     }
 
     /// The words that could come next, starting with the reference's.

@@ -241,6 +241,9 @@ class FailureWordsTest {
                     token-bucket  | PYTHON | python/broken/asyncio_missing-await.py | No waste        | returns False instead of True
                     barrier       | GO     | go/broken/tokens-for-anybody.go        | Synchronization | to tokens
                     bounded-queue | JAVA   | broken/interrupt-swallowed.java        | Interrupts      | should throw InterruptedException
+                    narrow-bridge | JAVA   | broken/lets-two-follow.java | Fairness | The right order is E1, W, E2.
+                    worker-pool   | GO     | go/broken/signal-one.go                | Completeness    | The test got stuck
+                    lru-cache     | JAVA   | broken/get-then-set.java | put | Lost update
                     semaphore     | GO     | go/broken/room-for-1000.go             | The number      | repeated permits.Release()
                     """)
     void aVerdictNamesOnePromiseAndItsEvidence(
