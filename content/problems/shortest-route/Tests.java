@@ -3,6 +3,7 @@ import static onsite.tests.Values.*;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import onsite.tests.*;
 
 /// Several routes may be cheapest, so an answer is walked and its cost compared.
@@ -137,6 +138,12 @@ public final class Tests implements TestSuite {
                 route(0, 1, 42_949, 67_297, 2, 65_541, 3, 5, 99_999),
                 0,
                 99_999);
+        suite.extreme(
+                "the route passes all 100,000 nodes",
+                NODES_MAX,
+                route(IntStream.range(0, NODES_MAX).toArray()),
+                0,
+                NODES_MAX - 1);
         suite.extreme("very many routes are equally cheap", diamonds(50));
         suite.extreme("every direct link is dearer than the long way", shortcuts(14_000));
         suite.random("small networks", 40, r -> network(r, r.between(1, 6), 9));

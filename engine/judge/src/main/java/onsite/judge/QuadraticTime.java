@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Language;
@@ -75,7 +76,7 @@ final class QuadraticTime {
                 explanations
                         .growthOfSlow(judged, test)
                         .map(each -> SlowGrowthMeter.with(each, test.size(), micros))
-                        .filter(QuadraticTime::isQuadratic);
+                        .flatMap(QuadraticTime::ifQuadratic);
         growth.ifPresent(each ->
                 judged.conclusion().tooSlow(slowest.get(), test, Explanations.said(each, test)));
         return growth;
@@ -94,6 +95,13 @@ final class QuadraticTime {
                 || !before.family().equals(test.family())
                 || (double) outcomes.get(index).cpuMicros() / test.size()
                         > SLOWDOWN_MIN * outcomes.get(index - 1).cpuMicros() / before.size();
+    }
+
+    /// The growth over the sizes at which it's clearly quadratic, if there are enough of them.
+    static Optional<MeasuredComplexity> ifQuadratic(MeasuredComplexity growth) {
+        return Stream.of(growth, SlowGrowthMeter.withoutSmallest(growth))
+                .filter(QuadraticTime::isQuadratic)
+                .findFirst();
     }
 
     static boolean isQuadratic(MeasuredComplexity growth) {

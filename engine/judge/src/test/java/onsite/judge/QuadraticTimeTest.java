@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import onsite.exercise.Growth;
 import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.judge.explain.SlowGrowthMeter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,5 +25,23 @@ class QuadraticTimeTest {
                         Growth.LINEAR, Optional.ofNullable(measured), exponent, List.of());
 
         assertThat(QuadraticTime.isQuadratic(growth)).isEqualTo(rejected);
+    }
+
+    /// Microseconds at sizes that double, and at four times the last one.
+    @ParameterizedTest
+    @CsvSource({
+        "2900 5353 17171 62427 927157, true", // a linear part and a quadratic one
+        "3000 6000 12000 24000 900000, false", // linear, with one long garbage collection
+        "3000 6000 17000 50000 420000, false" // linear, with more and more cache misses
+    })
+    void theSmallestSizeDoesNotHideQuadraticGrowth(String times, boolean rejected) {
+        var sizes = List.of(3_125, 6_250, 12_500, 25_000, 100_000).iterator();
+        var growth = new MeasuredComplexity(Growth.LINEAR, Optional.empty(), 0, List.of());
+        for (String micros : times.split(" ", -1)) {
+            growth = SlowGrowthMeter.with(growth, sizes.next(), Long.parseLong(micros));
+        }
+
+        assertThat(QuadraticTime.isQuadratic(growth)).isFalse();
+        assertThat(QuadraticTime.ifQuadratic(growth).isPresent()).isEqualTo(rejected);
     }
 }

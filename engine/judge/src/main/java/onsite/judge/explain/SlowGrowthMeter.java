@@ -96,6 +96,14 @@ public final class SlowGrowthMeter {
         return Curves.complexity(known.expected(), fit(known.expected(), least), known.statement());
     }
 
+    /// The same without the smallest size, where a linear part can hide a quadratic one.
+    public static MeasuredComplexity withoutSmallest(MeasuredComplexity known) {
+        SortedMap<Long, Long> least = new TreeMap<>();
+        known.points().forEach(each -> least.put(each.size(), each.cpuMicros()));
+        least.pollFirstEntry();
+        return Curves.complexity(known.expected(), fit(known.expected(), least), known.statement());
+    }
+
     private static GrowthFit fit(Growth expected, SortedMap<Long, Long> least) {
         return GrowthFit.of(expected, tail(least), GrowthFit.Evidence.TOO_SLOW);
     }
