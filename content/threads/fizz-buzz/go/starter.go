@@ -17,5 +17,5 @@ func (g *FizzBuzz) Buzz(print func()) {}
 // FizzBuzz calls print for each multiple of 15.
 func (g *FizzBuzz) FizzBuzz(print func()) {}
 
-// Number calls print with every other number.
+// Number calls print with each remaining number.
 func (g *FizzBuzz) Number(print func(int)) {}

@@ -12,4 +12,4 @@ class FizzBuzz:
         """Calls say() for each multiple of 15."""
 
     def number(self, say) -> None:
-        """Calls say(n) with every other number."""
+        """Calls say(n) with each remaining number."""

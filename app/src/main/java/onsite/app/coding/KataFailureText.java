@@ -73,7 +73,7 @@ final class KataFailureText {
                                 + ": "
                                 + calls));
         if (!account.afterwards().isEmpty()) {
-            lines.add("Afterwards: " + String.join("; ", account.afterwards()));
+            lines.add("Then the test: " + String.join("; ", account.afterwards()));
         }
         return String.join("\n", lines);
     }

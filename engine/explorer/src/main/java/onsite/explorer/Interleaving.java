@@ -106,12 +106,22 @@ public record Interleaving(
                                                 each.line,
                                                 each.holder.isEmpty()
                                                         ? "waits forever"
-                                                        : "waits for a lock of " + each.holder)))
+                                                        : "waits for "
+                                                                + lockName(each)
+                                                                + ", which "
+                                                                + each.holder
+                                                                + " holds")))
                 .collect(Collectors.joining("\n"));
     }
 
+    private static String lockName(Stuck stuck) {
+        return stuck.lock.isEmpty() || stuck.lock.equals("this") ? "the lock" : stuck.lock;
+    }
+
     private static String text(String thread, int line, String what) {
-        return thread + (line == 0 ? " " : ", line " + line + ": ") + what;
+        return (thread.equals(Kata.Program.AFTERWARDS) ? "The test" : thread)
+                + (line == 0 ? " " : ", line " + line + ": ")
+                + what;
     }
 
     public String json() {

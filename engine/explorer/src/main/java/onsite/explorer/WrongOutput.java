@@ -123,9 +123,7 @@ final class WrongOutput {
                                 + "\"";
         return before
                 + ". Then "
-                + (right == printed.size()
-                        ? "the test ends with output missing"
-                        : prints(right, "the test"))
+                + (right == printed.size() ? "the output stops" : prints(right, "the test"))
                 + ".";
     }
 

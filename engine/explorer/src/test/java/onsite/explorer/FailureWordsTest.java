@@ -166,8 +166,7 @@ class FailureWordsTest {
         FailureWords words = ofOutput("ping-pong", 0, "A:ping,B:pong", "ping,pong,ping,pong");
 
         assertThat(words.happened())
-                .isEqualTo(
-                        "The output so far is \"ping, pong\". Then the test ends with output missing.");
+                .isEqualTo("The output so far is \"ping, pong\". Then the output stops.");
         assertThat(words.should()).isEqualTo("Expected at that point: \"ping\".");
         assertThat(words.promise()).startsWith("Progress: ");
     }

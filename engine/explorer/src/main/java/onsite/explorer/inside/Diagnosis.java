@@ -192,7 +192,7 @@ final class Diagnosis {
             Worker holder = Locks.holder(run.execution(), worker);
             if (holder != null) {
                 String sentence =
-                        "%s waits for a lock of %s, and %s waits forever."
+                        "%s waits for a lock held by %s, and %s waits forever."
                                 .formatted(worker.name, holder.name, holder.name);
                 return new Finding("Deadlock", sentence, run, run.stuck());
             }

@@ -98,6 +98,11 @@ final class Execution {
         if (running != null) {
             tell(running, worker.clock);
         }
+        if (trace != null) {
+            worker.thread.setUncaughtExceptionHandler((_, error) ->
+                    trace.add(
+                            worker, "", "dies of an uncaught " + error.getClass().getSimpleName()));
+        }
         workers.add(worker);
         return worker;
     }

@@ -56,7 +56,7 @@ public final class Hooks {
             String old =
                     read.missed().isEmpty()
                             ? ""
-                            : ", an old value: nothing makes it see line "
+                            : ", an old value: it may not see the write in line "
                                     + read.missed().substring(read.missed().indexOf(':') + 1);
             String name = run.trace.field(reached);
             run.trace.add(

@@ -60,6 +60,9 @@ final class Locks {
         Monitor monitor = run.monitor(object);
         if (monitor.owner == me && --monitor.depth == 0) {
             release(run, me, monitor);
+            if (run.trace != null) {
+                run.trace.add(me, "", ("unlocks " + run.trace.name(object)).strip());
+            }
         }
     }
 

@@ -162,9 +162,17 @@ final class Threads {
         run.began(me);
         run.tell(me, run.shared);
         Thread real = real(thread);
-        run.workers.stream()
-                .filter(worker -> worker.thread == real)
-                .forEach(worker -> worker.interrupted = true);
+        for (Worker worker : run.workers) {
+            if (worker.thread == real) {
+                worker.interrupted = true;
+                if (run.trace != null) {
+                    run.trace.add(
+                            me,
+                            "",
+                            worker == me ? "sets its interrupt flag" : "interrupts " + worker.name);
+                }
+            }
+        }
         real.interrupt();
         run.changed();
     }
@@ -177,9 +185,6 @@ final class Threads {
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("no thread " + name));
         if (me != null && interrupts) {
-            if (run.trace != null) {
-                run.trace.add(me, "", "interrupts " + name);
-            }
             interrupt(me, other.thread);
         }
     }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Trace {
     final List<Event> events = new ArrayList<>();
     private final IdentityHashMap<Object, String> names = new IdentityHashMap<>();
+    private final Map<String, Integer> namesakes = new HashMap<>();
 
     /// @param where in the source, such as `BoundedQueue.java:12`
     /// @param what completes a sentence that starts with the thread, such as `reads 0`
@@ -96,10 +97,14 @@ final class Trace {
         return owner.isEmpty() ? access.name() : owner + "." + access.name();
     }
 
-    /// Remembers which field an object was read from.
+    /// Remembers which field an object was read from. Locks, latches and the like are numbered if
+    /// they share a name: `lock`, `lock#2`.
     void name(@Nullable Object value, String field) {
-        if (value != null) {
-            names.putIfAbsent(value, field);
+        if (value != null && !names.containsKey(value)) {
+            boolean synchronizes =
+                    value.getClass() == Object.class || Use.of(value) == Use.CONCURRENT;
+            int number = synchronizes ? namesakes.merge(field, 1, Integer::sum) : 1;
+            names.put(value, number == 1 ? field : field + "#" + number);
         }
     }
 

@@ -275,7 +275,7 @@ func (c *onsiteContext) canceling(cause error) {
 	x := current
 	x.reach(address(c), true, "context")
 	if c.err == nil {
-		x.tell(event{what: "cancels the context", effect: write, location: address(c)})
+		x.tell(event{what: "cancels the context"})
 	}
 	c.cancel(context.Canceled, cause)
 }

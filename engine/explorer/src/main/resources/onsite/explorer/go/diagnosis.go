@@ -240,7 +240,7 @@ func (o *outcome) explainStuck(stuck []*worker) *finding {
 	}
 	for _, each := range stuck {
 		if other := holder(each); other != nil {
-			sentence := "%s waits for a lock of %s, and %[2]s waits forever."
+			sentence := "%s waits for a lock held by %s, and %[2]s waits forever."
 			if other.finished {
 				sentence = "%s waits for a lock that %s still holds."
 			}

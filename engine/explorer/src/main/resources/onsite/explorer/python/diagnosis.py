@@ -268,7 +268,7 @@ def _stuck(run, stuck):
             sentence = (
                 f"{name} waits for a lock that {other.name} still holds."
                 if other.finished
-                else f"{name} waits for a lock of {other.name}, and {other.name} waits forever."
+                else f"{name} waits for a lock held by {other.name}, and {other.name} waits forever."
             )
             return Finding("Deadlock", sentence, run, run.stuck())
     names = _join([_name(each) for each in stuck])

@@ -210,6 +210,7 @@ class Execution:
             pass
         except BaseException as error:  # a thread of the submission, which dies alone
             self.note(error)
+            self.show(f"dies of an uncaught {type(error).__name__}")
             ended = True
         _Carrier.idle.append(worker.carrier)
         if self.dead:
@@ -467,6 +468,11 @@ class Execution:
 
     def name_of(self, thing):
         return self.names.get(id(thing), ("", None))[0]
+
+    def show(self, what: str, location: "tuple[int, str] | None" = None) -> None:
+        """Adds a step for the reader. Unlike `tell`, it doesn't count as progress."""
+        if self.me is not None and self.events is not None and len(self.events) < limits.EVENTS:
+            self.events.append(Event(self.me, what, "", "", "", location))
 
     def tell(self, what, variable="", value="", effect="", location=None):
         if self.me is None:

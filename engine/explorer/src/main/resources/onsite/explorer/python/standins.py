@@ -70,6 +70,7 @@ class Lock:
         self._count -= 1
         if self._count == 0:
             self._free()
+            run.show("un" + locks(self), (id(self), "lock"))
 
     def _free(self):
         owner, self._owner, self._count = self._owner, None, 0
