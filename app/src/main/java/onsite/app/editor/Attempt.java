@@ -43,7 +43,7 @@ public record Attempt(
                 visit.practice()
                         .now()
                         .of(exercise)
-                        .filter(known -> !known.memory().due().isAfter(now))
+                        .filter(known -> !known.dueAt(visit.practice().zone()).isAfter(now))
                         .map(Known::at)
                         .orElse(Instant.EPOCH),
                 now);

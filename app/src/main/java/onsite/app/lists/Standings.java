@@ -1,6 +1,7 @@
 package onsite.app.lists;
 
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.desk.Visit;
@@ -21,7 +22,12 @@ import onsite.exercise.Language;
 ///
 /// @param submitted determines the state of coding problems, and what was tried
 /// @param running the slug of the system that is running
-record Standings(Remembered remembered, Progress submitted, Optional<String> running, Instant now) {
+record Standings(
+        Remembered remembered,
+        Progress submitted,
+        Optional<String> running,
+        Instant now,
+        ZoneId zone) {
 
     static Standings of(
             Visit visit, Optional<Language> language, Optional<String> running, Instant now) {
@@ -29,7 +35,8 @@ record Standings(Remembered remembered, Progress submitted, Optional<String> run
                 visit.practice().now(),
                 Progress.in(language, visit.journal().history().standings()),
                 running,
-                now);
+                now,
+                visit.practice().zone());
     }
 
     State state(ExerciseId id) {
@@ -82,7 +89,7 @@ record Standings(Remembered remembered, Progress submitted, Optional<String> run
                     case SOLVED ->
                             remembered
                                     .of(id)
-                                    .map(known -> SelfRating.state(known, now))
+                                    .map(known -> SelfRating.state(known, now, zone))
                                     .orElse("Done");
                 };
         return new Item(

@@ -66,7 +66,7 @@ public final class Recommending {
         Instant now = planning.now();
         long due =
                 remembered.exercises().values().stream()
-                        .filter(known -> !known.memory().due().isAfter(now))
+                        .filter(known -> !known.dueAt(practice.zone()).isAfter(now))
                         .count();
         return latest.get(
                 List.of(

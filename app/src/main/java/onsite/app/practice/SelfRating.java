@@ -5,6 +5,8 @@ import io.javalin.http.HttpStatus;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
 import onsite.app.store.Done;
@@ -15,6 +17,7 @@ import onsite.app.web.Forms;
 import onsite.app.web.Refusal;
 import onsite.coach.memory.Memory;
 import onsite.coach.memory.Rating;
+import onsite.coach.memory.StudyDay;
 import onsite.exercise.Exercise;
 import onsite.exercise.ExerciseId;
 
@@ -45,7 +48,7 @@ public final class SelfRating {
                 Exercises.address(exercise.id()),
                 exercise.minutes(),
                 times(exercise),
-                known.map(done -> state(done, now) + ".").orElse(""),
+                known.map(done -> state(done, now, history.zone()) + ".").orElse(""),
                 log.lastRated(exercise.id()).isPresent(),
                 justDone.isPresent(),
                 justDone.flatMap(_ -> next.apply(exercise.id())),
@@ -54,8 +57,14 @@ public final class SelfRating {
     }
 
     /// Such as `Done 2 times, due in 8 days`.
-    public static String state(Known known, Instant now) {
-        Duration left = Duration.between(now, known.memory().due());
+    public static String state(Known known, Instant now, ZoneId zone) {
+        Instant due = known.dueAt(zone);
+        Duration left =
+                known.memory().interval().toDays() == 0
+                        ? Duration.between(now, due)
+                        : Duration.ofDays(
+                                ChronoUnit.DAYS.between(
+                                        StudyDay.of(now, zone), StudyDay.of(due, zone)));
         return "Done "
                 + (known.times() == 1 ? "once" : known.times() + " times")
                 + (left.isPositive() ? ", due in " + Intervals.words(left) : ", due now");

@@ -106,7 +106,7 @@ final class StoryPages implements Routes {
     private boolean isDue(Entry<Story> saved, Remembered remembered) {
         return remembered
                 .of(OwnStories.id(saved))
-                .filter(known -> !known.memory().due().isAfter(house.now()))
+                .filter(known -> !known.dueAt(house.zone()).isAfter(house.now()))
                 .isPresent();
     }
 
@@ -117,7 +117,7 @@ final class StoryPages implements Routes {
                 coverage.uses(saved.body()),
                 remembered
                         .of(OwnStories.id(saved))
-                        .map(known -> SelfRating.state(known, house.now()))
+                        .map(known -> SelfRating.state(known, house.now(), house.zone()))
                         .orElse(""),
                 StoryView.of(saved.body()));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,12 @@ class ListViewTest {
                         false);
         return ListView.of(
                 new Area(List.of(new Shelf("toy", "Toys", () -> toys))),
-                new Standings(remembered, Progress.of(List.of()), Optional.empty(), Instant.EPOCH),
+                new Standings(
+                        remembered,
+                        Progress.of(List.of()),
+                        Optional.empty(),
+                        Instant.EPOCH,
+                        ZoneOffset.UTC),
                 Optional.of(next),
                 Optional.empty(),
                 0);

@@ -86,6 +86,15 @@ class StudyDaysTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"2026-11-10T03:59, due in 1 day", "2026-11-10T04:00, due now"})
+    void listsAgreeWithTheQueue(String time, String words) {
+        Known card = review("2026-11-09T23:55", Rating.AGAIN, Rating.GOOD, Rating.GOOD);
+        setClock(time);
+
+        assertThat(SelfRating.state(card, now, history.zone())).endsWith(words);
+    }
+
     /// Daylight saving time begins on March 29, and ends on October 25.
     @ParameterizedTest
     @CsvSource({
