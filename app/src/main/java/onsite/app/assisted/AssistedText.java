@@ -16,6 +16,7 @@ import onsite.exercise.ExerciseId;
 import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Verdict;
+import onsite.workshop.sandbox.ShellQuoting;
 
 /// An assisted exercise for `start` and `judge`.
 record AssistedText(Assisted exercise) implements InTerminal {
@@ -60,7 +61,7 @@ record AssistedText(Assisted exercise) implements InTerminal {
     public List<String> commands(Path folder) {
         return List.of(
                 "./onsite assistant --dir "
-                        + folder
+                        + ShellQuoting.quote(folder.toString())
                         + "    starts the clock, and shows what you can do");
     }
 
@@ -70,7 +71,7 @@ record AssistedText(Assisted exercise) implements InTerminal {
         if (new RoundFolder(folder).isInRound()) {
             throw new BadInput(
                     "The hidden tests wait until this round is over. To run the visible ones: ./onsite assistant --dir "
-                            + folder
+                            + ShellQuoting.quote(folder.toString())
                             + " test");
         }
     }

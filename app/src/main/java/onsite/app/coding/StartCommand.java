@@ -22,6 +22,7 @@ import onsite.codebase.squash.Squashes;
 import onsite.exercise.Language;
 import onsite.exercise.Problem;
 import onsite.workshop.language.Starters;
+import onsite.workshop.sandbox.ShellQuoting;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -201,7 +202,8 @@ public final class StartCommand implements Callable<Integer> {
         out.println("Updated the interviewer's files in %s for stage %d.".formatted(folder, stage));
         out.println();
         out.println(
-                "  ./onsite judge %s--stage %d %s    judges it".formatted(which, stage, folder));
+                "  ./onsite judge %s--stage %d %s    judges it"
+                        .formatted(which, stage, ShellQuoting.quote(folder.toString())));
         out.println();
         out.println("Read the task: " + folder.resolve(exercise.statement(stage)));
     }
@@ -223,9 +225,10 @@ public final class StartCommand implements Callable<Integer> {
 
     /// @param which the options that `judge` needs
     private static List<String> judging(Path file, String which) {
+        String word = ShellQuoting.quote(file.toString());
         return List.of(
-                "./onsite judge " + which + file + "    judges it",
-                "./onsite watch " + which + file + "    judges it every time you save");
+                "./onsite judge " + which + word + "    judges it",
+                "./onsite watch " + which + word + "    judges it every time you save");
     }
 
     private void tell(Path file, String name, Language spoken, List<String> commands) {

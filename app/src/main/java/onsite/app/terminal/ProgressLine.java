@@ -56,7 +56,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
 
     @Override
     public void running(int testsTotal) {
-        step("running " + testsTotal + " tests");
+        step(testsTotal == 0 ? "running tests" : "running " + testsTotal + " tests");
     }
 
     @Override
