@@ -47,10 +47,23 @@ final class OddMachineTest {
     }
 
     @Test
+    void aSuggestedCommandCanBePasted() throws Exception {
+        assertAccepted(
+                1,
+                """
+                export JDK_JAVA_OPTIONS="'-Donsite.toolchains=$toolchains'"
+                cd "$root"
+                said=$(./onsite start two-sum --lang python --dir "$odd/two-sum")
+                cp "$odd/solution.py" "$odd/two-sum"
+                eval "$(echo "$said" | sed -n 's/ judges it$/ --no-explain/p')"
+                """);
+    }
+
+    @Test
     @Tag("long")
     void toolchainsAreBuiltInAnyFolderAndAgainWhenTheyAreDamaged() throws Exception {
         assertAccepted(
-                5,
+                8,
                 """
                 toolchains="$odd/toolchains"
                 judge Solution.java; judge solution.py; judge solution.go
@@ -60,6 +73,8 @@ final class OddMachineTest {
                 done
                 rm "$toolchains"/go-*/std/runtime.a
                 judge solution.py; judge solution.go
+                truncate -s 100 "$toolchains"/python-*/*.pyc "$toolchains"/harness-*/harness.jar "$toolchains"/go-*/std/runtime.a
+                judge Solution.java; judge solution.py; judge solution.go
                 """);
     }
 }

@@ -91,7 +91,10 @@ final class GoWeaver {
         Map<String, String> sources = SOURCE.files();
         String name = "go-katas-" + answer.get(1) + "-" + Integer.toHexString(sources.hashCode());
         Path folder = place.toolchains().toAbsolutePath().resolve(name);
-        CacheFile.makeOnce(folder.resolve("weave"), () -> compile(root, folder, sources));
+        CacheFile.makeOnce(
+                folder.resolve("weave"),
+                () -> compile(root, folder, sources),
+                folder.resolve("library"));
         return new GoWeaver(folder);
     }
 

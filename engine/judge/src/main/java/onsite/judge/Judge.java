@@ -89,7 +89,11 @@ public final class Judge implements AutoCloseable {
         String harness = workshop.jdk().harnessVersion();
         var tests = new TestSets(generated, harness, authors, reference::answer);
         reference.use(tests);
-        var limits = new CpuLimits(generated, harness, reference::slowestMicros);
+        var limits =
+                new CpuLimits(
+                        generated,
+                        language -> version(workshop, language),
+                        reference::slowestMicros);
         this.preparation = new Preparation(workshop, tests, authors, reference, limits, runner);
         var smaller = new SmallerInputs(authors, tests);
         var explanations =
@@ -123,6 +127,13 @@ public final class Judge implements AutoCloseable {
         var _ =
                 background.scheduleWithFixedDelay(
                         this::closeUnused, seconds, seconds, TimeUnit.SECONDS);
+    }
+
+    /// Changes with everything that makes a reference faster or slower.
+    static String version(Workshop workshop, Language language) {
+        return workshop.jdk().harnessVersion()
+                + "-"
+                + Integer.toHexString(workshop.toolchain(language).version().orElse("").hashCode());
     }
 
     private void closeUnused() {

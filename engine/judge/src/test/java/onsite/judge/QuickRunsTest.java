@@ -40,8 +40,11 @@ class QuickRunsTest {
     static void open(@TempDir Path generated) throws IOException {
         Files.createSymbolicLink(
                 generated.resolve("tests"), Fixture.workshop().cache().resolve("tests"));
-        String harness = Fixture.workshop().jdk().harnessVersion();
-        var limits = new CpuLimits(generated, harness, (_, _) -> OptionalLong.empty());
+        var limits =
+                new CpuLimits(
+                        generated,
+                        language -> Judge.version(Fixture.workshop(), language),
+                        (_, _) -> OptionalLong.empty());
         limits.remember(PROBLEM, Language.PYTHON, 200_000); // any more would be measured again
         limits.remember(PROBLEM, Language.JAVA, 1);
         judge = new Judge(Fixture.workshop(), generated);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import onsite.exercise.Language;
@@ -20,7 +21,7 @@ import onsite.workshop.sandbox.CacheFile;
 
 /// The CPU limit of a test, measured on the machine that judges: a multiple of what the reference
 /// in that language needs for its slowest test, so that slow and fast machines reach the same
-/// verdict. Stored for each package version and processor. Thread-safe.
+/// verdict. Stored for each package version, toolchain and processor. Thread-safe.
 ///
 /// Other programs can only make a measurement longer, so the shortest of several counts. A limit
 /// above the least is measured several times before it lets anything pass.
@@ -36,16 +37,17 @@ public final class CpuLimits {
     }
 
     private final Path folder;
-    private final String harness;
+    private final Function<Language, String> versions;
     private final Measurement measurement;
     private final String processor = processor();
     private final Map<String, OptionalLong> known = new ConcurrentHashMap<>();
     private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
-    /// @param harness version of what makes and runs the tests
-    public CpuLimits(Path cache, String harness, Measurement measurement) throws IOException {
+    /// @param versions of what makes and runs the tests, as part of a file name
+    public CpuLimits(Path cache, Function<Language, String> versions, Measurement measurement)
+            throws IOException {
         this.folder = Files.createDirectories(cache.resolve("limits"));
-        this.harness = harness;
+        this.versions = versions;
         this.measurement = measurement;
     }
 
@@ -90,7 +92,7 @@ public final class CpuLimits {
                 problem.slug().toString(),
                 language.id(),
                 problem.version(),
-                harness,
+                versions.apply(language),
                 processor);
     }
 

@@ -68,6 +68,7 @@ class CpuLimitsTest {
 
     private CpuLimits measuring(long... micros) throws IOException {
         Iterator<Long> next = Arrays.stream(micros).boxed().iterator();
-        return new CpuLimits(cache, "harness", (problem, language) -> OptionalLong.of(next.next()));
+        return new CpuLimits(
+                cache, _ -> "harness", (problem, language) -> OptionalLong.of(next.next()));
     }
 }

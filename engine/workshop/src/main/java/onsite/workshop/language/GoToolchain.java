@@ -173,7 +173,6 @@ final class GoToolchain implements AutoCloseable {
     private Path compiledStandard(String path) throws IOException, InterruptedException {
         Path home = folder.resolve("more").resolve(path.replace('/', '_'));
         Path packages = home.resolve(PACKAGES);
-        forgetIfIncomplete(packages);
         CacheFile.makeOnce(
                 packages,
                 () -> {
@@ -181,24 +180,12 @@ final class GoToolchain implements AutoCloseable {
                             Files.readAllLines(folder.resolve(PACKAGES)).stream()
                                     .map(line -> line.substring(0, line.indexOf('=')))
                                     .collect(Collectors.toSet());
-                    List<String> lines = compileInto(home, List.of(path), common);
+                    List<String> lines = compileInto(home.resolve("std"), List.of(path), common);
                     CacheFile.write(
                             packages, String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
-                });
+                },
+                home.resolve("std"));
         return packages;
-    }
-
-    /// Cache cleaners delete single files.
-    private void forgetIfIncomplete(Path packages) throws IOException {
-        if (Files.exists(packages)
-                && Files.readAllLines(packages).stream()
-                        .anyMatch(line ->
-                                folder.resolve(line.substring(line.indexOf('=') + 1))
-                                                .toFile()
-                                                .length()
-                                        == 0)) {
-            Files.deleteIfExists(packages);
-        }
     }
 
     /// @param importcfg lists everything that the package imports
@@ -247,8 +234,11 @@ final class GoToolchain implements AutoCloseable {
     /// Compiles the standard library and the harness, once for each version of Go. Takes seconds,
     /// or a minute.
     void prepare() throws IOException, InterruptedException {
-        forgetIfIncomplete(folder.resolve(PACKAGES));
-        CacheFile.makeOnce(folder.resolve(PACKAGES), this::compileLibrary);
+        CacheFile.makeOnce(
+                folder.resolve(PACKAGES),
+                this::compileLibrary,
+                folder.resolve("std"),
+                folder.resolve("harness.a"));
         BuildFolder.delete(folder.resolve(BUILD_CACHE)); // where older versions kept it
     }
 

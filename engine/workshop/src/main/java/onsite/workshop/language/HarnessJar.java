@@ -1,5 +1,6 @@
 package onsite.workshop.language;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
@@ -9,7 +10,6 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -21,6 +21,7 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import onsite.exercise.Signature;
 import onsite.harness.RunWorker;
+import onsite.workshop.sandbox.CacheFile;
 
 /// What runs inside the sandbox, as one jar in the judge's cache: class data archives want a jar,
 /// and the sandbox must see nothing else of Onsite.
@@ -34,12 +35,23 @@ final class HarnessJar {
         collect(Signature.class, entries);
         Path folder = cache.resolve("harness-" + digest(entries));
         Path jar = folder.resolve("harness.jar");
-        if (Files.exists(jar)) {
-            return folder;
-        }
-        Files.createDirectories(folder);
-        Path unfinished = Files.createTempFile(folder, "harness", ".tmp");
-        try (var out = new JarOutputStream(Files.newOutputStream(unfinished))) {
+        CacheFile.makeOnce(
+                jar,
+                () -> {
+                    // An ahead-of-time cache only fits the very file that it was made from.
+                    try (var stale = Files.newDirectoryStream(folder, "*.aot")) {
+                        for (Path each : stale) {
+                            Files.deleteIfExists(each);
+                        }
+                    }
+                    CacheFile.write(jar, packed(entries));
+                });
+        return folder;
+    }
+
+    private static byte[] packed(Map<String, byte[]> entries) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new JarOutputStream(bytes)) {
             for (var entry : entries.entrySet()) {
                 var jarEntry = new JarEntry(entry.getKey());
                 jarEntry.setTime(
@@ -49,13 +61,7 @@ final class HarnessJar {
                 out.closeEntry();
             }
         }
-        unfinished.toFile().setReadable(true, false);
-        Files.move(
-                unfinished,
-                jar,
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
-        return folder;
+        return bytes.toByteArray();
     }
 
     private static void collect(Class<?> anchor, Map<String, byte[]> entries) throws IOException {

@@ -117,21 +117,28 @@ public final class PythonSupport implements LanguageSupport {
     /// @param magic the first bytes of its bytecode, in hex. A release candidate has other ones
     private Path compiledHarness(Path interpreter, String version, String magic) {
         Path bytecode = harness.resolveSibling(version + "-harness.pyc");
-        if (!startsWith(bytecode, magic)) {
-            var _ =
-                    Programs.outputOf(
-                            List.of(
-                                    interpreter.toString(),
-                                    "-I",
-                                    "-S",
-                                    "-c",
-                                    "import sys,py_compile;py_compile.compile(*sys.argv[1:],'harness.py')",
-                                    harness.toString(),
-                                    bytecode.toString()));
+        try {
+            if (Files.exists(bytecode) && !startsWith(bytecode, magic)) {
+                Files.deleteIfExists(bytecode);
+            }
+            CacheFile.makeOnce(bytecode, () -> compileHarness(interpreter, bytecode));
+            return startsWith(bytecode, magic) ? bytecode : harness;
+        } catch (IOException _) {
+            return harness;
         }
-        return startsWith(bytecode, magic) && bytecode.toFile().setReadable(true, false)
-                ? bytecode
-                : harness;
+    }
+
+    private void compileHarness(Path interpreter, Path bytecode) {
+        var _ =
+                Programs.outputOf(
+                        List.of(
+                                interpreter.toString(),
+                                "-I",
+                                "-S",
+                                "-c",
+                                "import sys,py_compile;py_compile.compile(*sys.argv[1:],'harness.py')",
+                                harness.toString(),
+                                bytecode.toString()));
     }
 
     private static boolean startsWith(Path file, String hex) {

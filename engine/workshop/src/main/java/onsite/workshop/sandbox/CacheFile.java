@@ -1,16 +1,23 @@
 package onsite.workshop.sandbox;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,14 +30,17 @@ public final class CacheFile {
     private CacheFile() {}
 
     /// Creates one file. The file must appear complete, by a move.
-    public interface Maker {
-        void make() throws IOException, InterruptedException;
+    public interface Maker<E extends Exception> {
+        void make() throws IOException, E;
     }
 
-    /// Calls the maker unless the file exists. If the process that holds the lock dies, the lock is
-    /// released.
-    public static void makeOnce(Path file, Maker maker) throws IOException, InterruptedException {
-        if (Files.exists(file)) {
+    /// Calls the maker unless the file is as it was made: a cache cleaner, a power cut or `chmod`
+    /// may have spoiled it. If the process that holds the lock dies, the lock is released.
+    ///
+    /// @param parts other files that the maker creates, or folders of them
+    public static <E extends Exception> void makeOnce(Path file, Maker<E> maker, Path... parts)
+            throws IOException, E {
+        if (isIntact(file, parts)) {
             return;
         }
         Files.createDirectories(file.getParent());
@@ -42,11 +52,63 @@ public final class CacheFile {
                                     StandardOpenOption.CREATE,
                                     StandardOpenOption.WRITE);
                     var _ = lock(channel).orElse(null)) {
-                if (!Files.exists(file)) {
+                if (!isIntact(file, parts)) {
+                    Files.deleteIfExists(file);
                     maker.make();
+                    seal(file, parts);
                 }
             }
         }
+    }
+
+    private static boolean isIntact(Path file, Path... parts) {
+        try {
+            return Files.readString(manifest(file)).equals(described(members(file, parts)));
+        } catch (IOException | UncheckedIOException _) {
+            return false;
+        }
+    }
+
+    /// Lets the sandbox's users read the files, and records their sizes and permissions.
+    private static void seal(Path file, Path... parts) throws IOException {
+        if (Files.exists(file)) {
+            List<Path> members = members(file, parts);
+            for (Path each : members) {
+                each.toFile().setReadable(true, false);
+                if (Files.isExecutable(each)) {
+                    each.toFile().setExecutable(true, false);
+                }
+            }
+            write(manifest(file), described(members).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static Path manifest(Path file) {
+        return file.resolveSibling(file.getFileName() + ".manifest");
+    }
+
+    private static List<Path> members(Path file, Path... parts) throws IOException {
+        var members = new ArrayList<>(List.of(file.resolveSibling("."), file));
+        for (Path part : parts) {
+            try (Stream<Path> inside = Files.walk(part, 1)) {
+                inside.sorted().forEach(members::add);
+            }
+        }
+        return members;
+    }
+
+    private static String described(List<Path> members) throws IOException {
+        var lines = new StringBuilder();
+        for (Path each : members) {
+            PosixFileAttributes facts = Files.readAttributes(each, PosixFileAttributes.class);
+            lines.append(each.getFileName())
+                    .append(' ')
+                    .append(facts.isDirectory() ? 0 : facts.size())
+                    .append(' ')
+                    .append(PosixFilePermissions.toString(facts.permissions()))
+                    .append('\n');
+        }
+        return lines.toString();
     }
 
     /// Some network file systems don't support locks. There, two processes may do the same work.

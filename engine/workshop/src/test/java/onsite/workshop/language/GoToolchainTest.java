@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import onsite.workshop.sandbox.CacheFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +17,12 @@ class GoToolchainTest {
         try (var toolchain = new GoToolchain(release, cache)) {
             Path buildCache = Files.createDirectories(toolchain.folder().resolve("build-cache/00"));
             Files.createFile(buildCache.resolve("00a1-d"));
-            Path packages = Files.createFile(toolchain.folder().resolve("packages"));
+            Path packages = toolchain.folder().resolve("packages");
+            CacheFile.makeOnce(
+                    packages,
+                    () -> Files.createFile(packages),
+                    Files.createDirectory(packages.resolveSibling("std")),
+                    Files.createFile(packages.resolveSibling("harness.a")));
 
             toolchain.prepare();
 
