@@ -3,6 +3,7 @@ package onsite.app.mock;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import onsite.app.desk.House;
@@ -21,6 +22,9 @@ import onsite.exercise.interview.RoundType;
 
 /// Interview mode: its start, and the page on which a round is run.
 public final class InterviewPages implements Routes {
+    /// After this, a debrief says that its result may change.
+    private static final Duration MEASURING_MAX = Duration.ofSeconds(15);
+
     private static final int EARLIER = 5;
     private static final int LOOKED_AT = 100;
     private static final int MINUTES_USUAL = 45;
@@ -106,6 +110,10 @@ public final class InterviewPages implements Routes {
         } else if (!round.isRevealed()) {
             house.show(context, "mock/guess", "Your guess", section, mock.debriefs().guess(round));
         } else {
+            round.items().stream()
+                    .flatMap(item -> item.submissions().stream())
+                    .forEach(
+                            sent -> house.submissions().awaitExplanation(sent.id(), MEASURING_MAX));
             house.show(context, "mock/debrief", "Debrief", section, mock.debriefs().view(round));
         }
     }

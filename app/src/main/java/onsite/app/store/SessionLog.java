@@ -97,6 +97,13 @@ public final class SessionLog {
         return sessions(kind).reversed().stream().map(List::getFirst).limit(limit).toList();
     }
 
+    /// Whether a round recorded this submission, which was stored at that time.
+    boolean hasSubmission(SubmissionId id, Instant at) {
+        return sessions("and at >= :at", Map.of("at", at)).stream()
+                .flatMap(List::stream)
+                .anyMatch(event -> event.body().path("submission").asText().equals(id.text()));
+    }
+
     /// How far the log has come; grows with every event.
     public long newest() {
         return events.newest();

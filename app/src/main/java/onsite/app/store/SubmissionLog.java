@@ -125,6 +125,23 @@ public final class SubmissionLog {
                 SubmissionLog::submission);
     }
 
+    /// Whether it was submitted in a mock round's editor.
+    public boolean isOfRound(SubmissionId id) {
+        record Sender(Person person, Instant at) {}
+        return store.read(handle ->
+                        Rows.first(
+                                handle.createQuery(
+                                                "select person, at from submissions where id = :id")
+                                        .bind("id", id),
+                                row ->
+                                        new Sender(
+                                                new Person(row.getColumn("person", Long.class)),
+                                                row.getColumn("at", Instant.class))))
+                .filter(sender ->
+                        store.journal(sender.person()).sessions().hasSubmission(id, sender.at()))
+                .isPresent();
+    }
+
     /// Submissions that were submitted here and have no judgement, oldest first. Leaves out runs on
     /// samples and custom input, because nobody is waiting for them anymore, and imported
     /// submissions, because nobody has asked for a verdict.

@@ -32,6 +32,11 @@ final class FilteredProgress implements Progress {
     }
 
     @Override
+    public boolean isScored() {
+        return progress.isScored();
+    }
+
+    @Override
     public CompletableFuture<?> abandoned() {
         return progress.abandoned();
     }

@@ -34,6 +34,7 @@ final class JudgingEvents implements Progress {
     private final AtomicInteger stepsShown = new AtomicInteger();
     private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private volatile boolean awaited;
+    private volatile boolean scored;
     private boolean waiting = true;
 
     /// @param person who waits; nobody if a server that was killed left it behind
@@ -106,6 +107,16 @@ final class JudgingEvents implements Progress {
     /// A program waits for the complete judgement.
     void markAwaited() {
         awaited = true;
+    }
+
+    void markScored() {
+        awaited = true;
+        scored = true;
+    }
+
+    @Override
+    public boolean isScored() {
+        return scored;
     }
 
     /// Stops measuring the complexity, now or when that begins.

@@ -216,9 +216,27 @@ public final class Submissions implements AutoCloseable {
                                 "Onsite can't judge '" + exercise.shortText() + "'."));
     }
 
-    /// Finishes measuring its complexity even if the person submits again.
+    /// Finishes measuring its complexity even if the person submits again, or others wait.
     public void keepMeasuring(SubmissionId id) {
-        queue.follow(id).ifPresent(JudgingEvents::markAwaited);
+        queue.follow(id).ifPresent(JudgingEvents::markScored);
+    }
+
+    /// Waits until an announced verdict is explained, but no longer than this.
+    public void awaitExplanation(SubmissionId id, Duration max) {
+        if (kept.find(id)
+                .flatMap(StoredSubmission::judged)
+                .filter(each -> !each.explained())
+                .isPresent()) {
+            queue.follow(id)
+                    .ifPresent(judging ->
+                            judging.end()
+                                    .copy()
+                                    .completeOnTimeout(
+                                            new SubmissionEvent.Postponed(),
+                                            max.toMillis(),
+                                            TimeUnit.MILLISECONDS)
+                                    .join());
+        }
     }
 
     /// Waits for the judgement.

@@ -13,6 +13,7 @@ import onsite.app.store.Store;
 import onsite.app.store.StoreBusy;
 import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
+import onsite.app.submissions.StallGuard;
 import onsite.app.submissions.SubmissionEvent;
 import onsite.exercise.ExerciseId;
 import onsite.exercise.Grader;
@@ -78,7 +79,8 @@ record Attempt(
         }
         Optional<Grader> grader = graders.apply(submission.exercise());
         return grader.isPresent()
-                ? grader.get().grade(submission, stored.scope(), this)
+                ? new StallGuard(grader.get(), Clock.systemUTC())
+                        .grade(submission, stored.scope(), this)
                 : error(submission, "this exercise no longer exists.");
     }
 
@@ -100,6 +102,15 @@ record Attempt(
             } catch (DatabaseDown | DiskFull | StoreBusy e) {
                 Thread.sleep(PAUSE);
             }
+        }
+    }
+
+    @Override
+    public boolean isScored() {
+        try {
+            return store.submissions().isOfRound(id);
+        } catch (DatabaseDown | StoreBusy _) {
+            return true; // measuring does no harm
         }
     }
 

@@ -3,6 +3,7 @@ package onsite.app.submissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,6 +35,8 @@ import onsite.app.rounds.EventCheck;
 import onsite.app.store.Archive;
 import onsite.app.store.Claims;
 import onsite.app.store.Person;
+import onsite.app.store.SessionId;
+import onsite.app.store.SessionLog;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.SubmissionEvent.Compiling;
@@ -543,10 +546,26 @@ class SubmissionsTest {
                 assertThat(first.abandoned()).isNotDone();
                 submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
                 assertThat(first.abandoned().isDone()).isEqualTo(!isAwaited && !isScored);
+                assertThat(first.isScored()).isEqualTo(isScored);
             } finally {
                 measured.complete(Judgements.accepted());
             }
         }
+    }
+
+    @Test
+    void aWorkerCanTellThatASubmissionBelongsToARound() {
+        var random = new Random(1);
+        Instant at = Instant.parse("2026-11-24T12:00:00Z");
+        var ids = List.of(SubmissionId.next(at, random), SubmissionId.next(at, random));
+        ids.forEach(id ->
+                store.submissions().accept(Person.LOCAL, id, SUBMISSION, new Scope.All(), at));
+        var body = JsonNodeFactory.instance.objectNode().put("submission", ids.getFirst().text());
+        store.journal()
+                .sessions()
+                .append(SessionId.next(random), SessionLog.Kind.SUBMITTED, body, at);
+
+        assertThat(ids).map(store.submissions()::isOfRound).containsExactly(true, false);
     }
 
     @Test

@@ -39,6 +39,11 @@ public interface Progress {
         return true;
     }
 
+    /// Whether points depend on the complexity. If so, it's measured even while others wait.
+    default boolean isScored() {
+        return false;
+    }
+
     /// Completes when nobody wants the measured complexity anymore. The judge stops measuring then.
     default CompletableFuture<?> abandoned() {
         return new CompletableFuture<>();

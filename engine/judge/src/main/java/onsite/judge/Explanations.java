@@ -152,12 +152,16 @@ final class Explanations {
                                 .isPresent());
     }
 
-    /// Whether [#explain] would run anything. A stated complexity is checked even if others wait.
-    boolean hasMoreToSay(Conclusion conclusion, Optional<MeasuredComplexity> glance) {
+    /// Whether [#explain] would run anything. A stated or scored complexity is checked even if
+    /// others wait.
+    boolean hasMoreToSay(
+            Conclusion conclusion, Optional<MeasuredComplexity> glance, Progress progress) {
         if (conclusion.verdict() == Verdict.ACCEPTED) {
             return glance.isPresent()
                     && !glance.get().points().isEmpty()
-                    && (glance.get().statement().isPresent() || !othersWait.getAsBoolean());
+                    && (glance.get().statement().isPresent()
+                            || !othersWait.getAsBoolean()
+                            || progress.isScored());
         }
         return !conclusion.failed().isEmpty()
                 && (kindOf(conclusion.verdict()).isPresent()

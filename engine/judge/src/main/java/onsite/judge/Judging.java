@@ -296,12 +296,14 @@ final class Judging {
         Explanations.Judged timed = asked.slow().orElse(judged);
         Optional<MeasuredComplexity> complexity =
                 asked.growth().or(() -> measured).or(() -> explanations.glance(timed));
-        boolean measures = explanations.hasMoreToSay(timed.conclusion(), complexity);
+        boolean measures =
+                explanations.hasMoreToSay(timed.conclusion(), complexity, task.progress());
         Optional<Explanations.Judged> wrong =
                 asked.broken()
                         .filter(_ -> asked.slow().isEmpty())
                         .filter(run ->
-                                explanations.hasMoreToSay(run.conclusion(), Optional.empty()));
+                                explanations.hasMoreToSay(
+                                        run.conclusion(), Optional.empty(), task.progress()));
         if (!task.verdictOnly() && (measures || wrong.isPresent())) {
             task.place()
                     .explain(

@@ -1,0 +1,40 @@
+package onsite.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import onsite.exercise.Growth;
+import onsite.exercise.Judgement.MeasuredComplexity;
+import onsite.exercise.Language;
+import onsite.exercise.Progress;
+import onsite.judge.explain.SlowGrowthMeter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BusyJudgeTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whileOthersWaitOnlyAScoredComplexityIsMeasured(boolean scored) {
+        var busy = new Explanations(null, null, null, null, () -> true);
+        var accepted =
+                new Conclusion(
+                        Fixture.problem("two-sum"), Language.JAVA, null, Duration.ofSeconds(1));
+        var unclear = new MeasuredComplexity(Growth.LINEAR, Optional.empty(), 0, List.of());
+        var progress =
+                new Progress() {
+                    @Override
+                    public boolean isScored() {
+                        return scored;
+                    }
+                };
+
+        assertThat(
+                        busy.hasMoreToSay(
+                                accepted,
+                                Optional.of(SlowGrowthMeter.with(unclear, 1_000, 50)),
+                                progress))
+                .isEqualTo(scored);
+    }
+}
