@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import onsite.app.command.ServerClient;
 import onsite.app.command.Surroundings;
+import onsite.app.terminal.Exit;
 import onsite.app.terminal.Terminal;
 
 /// Starts the program, unless the running server can do what `onsite judge` asks for.
@@ -26,6 +27,18 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] words) {
+        try {
+            run(words);
+        } catch (NoClassDefFoundError
+                | OutOfMemoryError e) { // the JVM's exit code 1 would mean a wrong answer
+            System.err.println(
+                    "Onsite ran out of memory or file handles, or one of its files is damaged: "
+                            + e);
+            System.exit(Exit.JUDGE_ERROR);
+        }
+    }
+
+    private static void run(String[] words) {
         Map<String, String> environment = System.getenv();
         Terminal terminal =
                 Terminal.of(

@@ -132,6 +132,12 @@ class FullDiskTest {
         try (SmallDisk small = SmallDisk.mount(folder, "32m")) {
             Path home = small.folder().resolve("home");
             assertThat(judgedInGo(home)).contains("Accepted");
+            var said = new ByteArrayOutputStream();
+            var out = new PrintStream(said, true, StandardCharsets.UTF_8);
+            Program.run(ServerTest.surroundings(home, out), port -> 0, "doctor");
+            assertThat(said.toString(StandardCharsets.UTF_8))
+                    .containsIgnoringWhitespaces("MB are free for");
+
             Path filler = small.fill();
             for (int room : List.of(0, 300_000)) {
                 try (var file = new RandomAccessFile(filler.toFile(), "rw")) {
@@ -141,6 +147,27 @@ class FullDiskTest {
             }
             Files.delete(filler);
             assertThat(judgedInGo(home)).contains("Accepted");
+
+            small.remount("noexec");
+            assertThat(judgedInGo(home)).contains("(noexec)").endsWith("exit 3");
+        }
+    }
+
+    @Test
+    void aCompiledProgramThatIsGoneIsNoRuntimeError(@TempDir Path home) throws Exception {
+        Path file = TestContent.ALL.resolve("problems/two-sum/submissions/accepted/solution.go");
+        String right = body("two-sum", "go", Files.readString(file));
+        try (Server server = Server.start(ServerTest.surroundings(home, System.err), 0)) {
+            var api = new ApiClient(server.address());
+            assertThat(json(api.post("/api/v1/submissions", right)).get("verdict").asText())
+                    .isEqualTo("AC");
+            try (var files = Files.walk(home.resolve("cache/builds"))) {
+                Files.delete(
+                        files.filter(each -> each.endsWith("out/program")).findAny().orElseThrow());
+            }
+
+            assertThat(api.post("/api/v1/submissions", right).body())
+                    .contains("\"JE\"", "one of its own files is missing");
         }
     }
 

@@ -1,5 +1,6 @@
 package onsite.app;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -15,6 +16,11 @@ public record SmallDisk(Path folder) implements AutoCloseable {
     public static SmallDisk mount(Path folder, String size) {
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=" + size, "tmpfs", folder.toString()));
         return new SmallDisk(folder);
+    }
+
+    /// @param options such as `noexec` or `nr_inodes=20`
+    public void remount(String options) {
+        assertTrue(run("mount", "-o", "remount," + options, folder.toString()));
     }
 
     /// Lazily, because a judge's lock on its cache lasts as long as this process.

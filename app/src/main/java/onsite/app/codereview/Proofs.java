@@ -1,11 +1,13 @@
 package onsite.app.codereview;
 
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import onsite.app.codereview.Specimen.Flaw;
 import onsite.app.submissions.InputCheck;
+import onsite.app.submissions.StallGuard;
 import onsite.app.web.Refusal;
 import onsite.catalog.Notation;
 import onsite.exercise.Grader;
@@ -106,7 +108,9 @@ record Proofs(Specimen program, Grader grader) {
 
     private Judgement judged(String source, Scope scope) {
         try {
-            Judgement run = grader.grade(program.with(source), scope, Progress.NONE);
+            Judgement run =
+                    new StallGuard(grader, Clock.systemUTC())
+                            .grade(program.with(source), scope, Progress.NONE);
             if (run.verdict() == Verdict.JUDGE_ERROR) {
                 throw unavailable(run);
             }

@@ -13,6 +13,7 @@ import onsite.app.store.StoredSubmission;
 import onsite.app.store.SubmissionId;
 import onsite.app.submissions.Languages;
 import onsite.app.submissions.SharedWorkshop;
+import onsite.app.submissions.StallGuard;
 import onsite.app.terminal.BadInput;
 import onsite.app.terminal.Exit;
 import onsite.app.terminal.ProgressLine;
@@ -101,8 +102,8 @@ public final class LabReplayCommand implements Callable<Integer> {
                 var progress = new ProgressLine(surroundings.terminal())) {
             Languages.require(
                     shared.workshop().toolchain(code.language()), code.language(), BadInput::new);
-            return new LabGrader(task.lab(), task.stage(), shared::workshop)
-                    .grade(code, story, progress);
+            var grader = new LabGrader(task.lab(), task.stage(), shared::workshop);
+            return new StallGuard(grader, surroundings.clock()).grade(code, story, progress);
         }
     }
 

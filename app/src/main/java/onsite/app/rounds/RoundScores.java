@@ -1,5 +1,7 @@
 package onsite.app.rounds;
 
+import static java.util.function.Predicate.not;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +41,7 @@ import onsite.exercise.Judgement.MeasuredComplexity;
 import onsite.exercise.Problem;
 import onsite.exercise.Verdict;
 import onsite.exercise.interview.Grade;
+import onsite.workshop.sandbox.MachineTrouble;
 
 /// Collects the evidence of one person's rounds, and scores it. Their own grades and guesses are no
 /// evidence. Thread-safe.
@@ -180,7 +183,10 @@ public final class RoundScores {
     /// Katas and object designs have their own pages and no points: the judge's verdict decides.
     private Optional<Score> judged(RoundState round, ExerciseId exercise, boolean early) {
         List<StoredSubmission> all =
-                during(round, exercise).filter(each -> each.judgement().isPresent()).toList();
+                during(round, exercise)
+                        .filter(each ->
+                                each.judgement().filter(not(MachineTrouble::prevented)).isPresent())
+                        .toList();
         if (all.isEmpty()) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -19,19 +20,21 @@ import onsite.judge.Judge;
 import onsite.workshop.Environment;
 import onsite.workshop.Workshop;
 import onsite.workshop.language.Toolchain;
+import onsite.workshop.sandbox.MachineTrouble;
 import onsite.workshop.sandbox.Programs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The workshop that runs everybody's programs, and the judge for coding problems in it.
 ///
-/// They open once, on a thread of their own, so that no page waits until toolchains are found and
-/// workers are trained. Whoever needs them waits. Without a sandbox, nobody gets them until the
-/// user has given a [Waiver]. Thread-safe.
+/// They open on a thread of their own, so that no page waits until toolchains are found and workers
+/// are trained. Whoever needs them waits, and starts a new attempt if the last one failed. Without
+/// a sandbox, nobody gets them until the user has given a [Waiver]. Thread-safe.
 public final class SharedWorkshop implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SharedWorkshop.class);
 
-    private final CompletableFuture<Opened> opening = new CompletableFuture<>();
+    private volatile CompletableFuture<Opened> opening = new CompletableFuture<>();
+    private final CompletableFuture<Opened> ready = new CompletableFuture<>();
     private final CompletableFuture<Boolean> closing = new CompletableFuture<>();
     private final AtomicBoolean begun = new AtomicBoolean();
     private final Supplier<Workshop> opener;
@@ -89,21 +92,27 @@ public final class SharedWorkshop implements AutoCloseable {
 
     /// Runs a quick task once the workshop is open, but doesn't open it.
     public void whenOpen(Runnable task) {
-        var _ = opening.thenRun(task);
+        var _ = ready.thenRun(task);
     }
 
     private void complete() {
         try {
             Workshop workshop = opener.get();
-            opening.complete(new Opened(workshop, judge(workshop)));
+            var opened = new Opened(workshop, judge(workshop));
+            ready.complete(opened);
+            opening.complete(opened);
         } catch (StoreException e) {
             opening.completeExceptionally(e); // whoever needs the workshop gets its sentence
         } catch (BadInput e) {
             log.error("nothing can be judged: {}", e.getMessage());
             opening.completeExceptionally(e);
         } catch (IOException | RuntimeException | Error e) {
-            log.error("the workshop can't be opened; nothing can be judged", e);
-            opening.completeExceptionally(e);
+            Optional<MachineTrouble> trouble = MachineTrouble.behind(e);
+            if (trouble.isEmpty()) {
+                log.error("the workshop can't be opened; nothing can be judged", e);
+            }
+            opening.completeExceptionally(
+                    trouble.isPresent() ? new BadInput(trouble.get().sentence(), e) : e);
         }
     }
 
@@ -117,7 +126,18 @@ public final class SharedWorkshop implements AutoCloseable {
         }
     }
 
+    private synchronized void forgetFailure() {
+        if (opening.isCompletedExceptionally()) {
+            opening = new CompletableFuture<>();
+            begun.set(false);
+        }
+    }
+
     private Opened opened() {
+        if (isOpen()) {
+            return ready.join();
+        }
+        forgetFailure();
         open();
         try {
             return opening.join();
@@ -146,7 +166,7 @@ public final class SharedWorkshop implements AutoCloseable {
     public boolean mayRun() {
         open();
         // A workshop that can't be opened runs nothing anyway, and says why to whoever needs it.
-        return opening.handle((_, failure) -> failure != null).join()
+        return (!isOpen() && opening.handle((_, failure) -> failure != null).join())
                 || isolates()
                 || waiver.isGiven();
     }
@@ -164,7 +184,7 @@ public final class SharedWorkshop implements AutoCloseable {
     }
 
     private boolean isOpen() {
-        return opening.isDone() && !opening.isCompletedExceptionally();
+        return ready.isDone();
     }
 
     /// Whether a language's toolchain is there, as far as is known: until the workshop is open,
@@ -192,7 +212,7 @@ public final class SharedWorkshop implements AutoCloseable {
     public void close() {
         closing.complete(true);
         var _ =
-                opening.thenAccept(opened -> {
+                ready.thenAccept(opened -> {
                     opened.judge().close();
                     opened.workshop().close();
                 });

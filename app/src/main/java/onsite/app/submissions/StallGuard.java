@@ -15,7 +15,7 @@ import onsite.exercise.Verdict;
 import onsite.workshop.sandbox.MachineTrouble;
 
 /// Judges again if a program or its compiler may have run out of time because this computer stood
-/// still. See [Stalls].
+/// still. See [Stalls]. Other [MachineTrouble] gets one more try.
 public record StallGuard(Grader grader, Clock clock) implements Grader {
     /// After so many, there's no verdict.
     static final int TRIES = 3;
@@ -42,10 +42,14 @@ public record StallGuard(Grader grader, Clock clock) implements Grader {
                 // Hold back a verdict that won't count, because an announced one never changes.
                 var filter = new FilteredProgress(progress, trusted);
                 Judgement judgement = grader.grade(submission, scope, filter);
-                if (filter.hasAnnounced() || trusted.test(judgement)) {
+                if (filter.hasAnnounced()) {
                     return judgement;
                 }
-                progress.remeasuring();
+                if (!trusted.test(judgement)) {
+                    progress.remeasuring();
+                } else if (tries > 1 || !MachineTrouble.prevented(judgement)) {
+                    return judgement;
+                }
             }
             return Judgement.error(submission, MachineTrouble.PAUSE.sentence(), "");
         } finally {

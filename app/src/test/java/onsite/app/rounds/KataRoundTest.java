@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Function;
 import onsite.app.TestContent;
 import onsite.app.coding.Judgements;
 import onsite.app.store.Person;
@@ -22,11 +23,14 @@ import onsite.app.store.SessionLog.Kind;
 import onsite.app.store.Store;
 import onsite.app.store.SubmissionId;
 import onsite.exercise.ExerciseId;
+import onsite.exercise.Judgement;
 import onsite.exercise.Language;
 import onsite.exercise.Scope;
 import onsite.exercise.Submission;
 import onsite.exercise.interview.Grade;
 import onsite.exercise.interview.RoundType;
+import onsite.workshop.sandbox.MachineTrouble;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +49,16 @@ class KataRoundTest {
     @CsvSource({"20, 0, YES", "70, 0, NO", "70, 30, YES"})
     void timeCountsUntilTheFirstAcceptedSubmissionWithoutPauses(
             int accepted, int pause, Grade vote) {
+        assertThat(vote(accepted, pause, _ -> Judgements.accepted())).contains(vote);
+    }
+
+    @Test
+    void aFullDiskIsNoReasonToVoteNo() {
+        assertThat(vote(20, 0, code -> Judgement.error(code, MachineTrouble.DISK.sentence(), "")))
+                .isEmpty();
+    }
+
+    private Optional<Grade> vote(int accepted, int pause, Function<Submission, Judgement> judge) {
         try (Store store = Store.open(directory.resolve("onsite.db"))) {
             var random = new Random(1);
             SessionLog log = store.journal().sessions();
@@ -63,7 +77,7 @@ class KataRoundTest {
             for (Instant at : List.of(after(accepted), after(170))) {
                 SubmissionId id = SubmissionId.next(at, random);
                 store.submissions().accept(Person.LOCAL, id, code, new Scope.All(), at);
-                store.submissions().judged(id, Judgements.accepted(), at);
+                store.submissions().judged(id, judge.apply(code), at);
             }
             log.append(round, Kind.ENDED, body, after(180));
 
@@ -74,7 +88,7 @@ class KataRoundTest {
                             List::of,
                             Clock.fixed(after(200), ZoneOffset.UTC));
 
-            assertThat(scores.vote(RoundState.of(log.of(round)).orElseThrow())).contains(vote);
+            return scores.vote(RoundState.of(log.of(round)).orElseThrow());
         }
     }
 }

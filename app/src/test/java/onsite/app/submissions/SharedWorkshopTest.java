@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import onsite.app.store.Home;
 import onsite.app.store.StoreException;
 import onsite.exercise.Language;
@@ -39,6 +40,20 @@ class SharedWorkshopTest {
             nobodyOpens.countDown();
             assertThatThrownBy(shared::judge).isInstanceOf(IllegalStateException.class);
             assertThat(Language.values()).allMatch(shared::canRun);
+        }
+    }
+
+    @Test
+    void aFailureToOpenDoesNotLast(@TempDir Path home) {
+        var attempts = new AtomicInteger();
+        try (var shared =
+                new SharedWorkshop(
+                        () -> {
+                            throw new StoreException("attempt " + attempts.incrementAndGet());
+                        },
+                        new Waiver(() -> new Home(home), Map.of()))) {
+            assertThatThrownBy(shared::judge).hasMessage("attempt 1");
+            assertThatThrownBy(shared::judge).hasMessage("attempt 2");
         }
     }
 

@@ -20,6 +20,7 @@ import onsite.exercise.Scope;
 import onsite.exercise.Slug;
 import onsite.exercise.Submission;
 import onsite.exercise.Verdict;
+import onsite.workshop.sandbox.MachineTrouble;
 import org.junit.jupiter.api.Test;
 
 class StallGuardTest {
@@ -71,6 +72,15 @@ class StallGuardTest {
     @Test
     void aCompilerThatWasPausedGetsAnotherTry() throws Exception {
         assertThat(judge(stalled(Verdict.COMPILE_ERROR), smooth(ACCEPTED))).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void troubleWithTheMachineGetsOneMoreTry() throws Exception {
+        Grader troubled =
+                (code, _, _) -> Judgement.error(code, MachineTrouble.RESOURCES.sentence(), "");
+
+        assertThat(judge(troubled, smooth(ACCEPTED))).isEqualTo(ACCEPTED);
+        assertThat(judge(troubled, troubled)).isEqualTo(Verdict.JUDGE_ERROR);
     }
 
     /// Expects exactly these tries.

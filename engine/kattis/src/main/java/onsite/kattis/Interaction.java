@@ -55,8 +55,8 @@ record Interaction(
                             VALIDATOR_BYTES_MAX,
                             told(() -> talk.spoke(Side.VALIDATOR), talk::validatorEnded));
             CompletableFuture.anyOf(one.ended(), ending).get();
-            StandardRun talker = one.await();
-            StandardRun judge = two.await();
+            StandardRun talker = one.await().requireStarted();
+            StandardRun judge = two.await().requireStarted();
             ending.get();
             forth.join();
             back.join();

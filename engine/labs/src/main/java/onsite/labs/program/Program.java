@@ -137,7 +137,7 @@ public final class Program implements AutoCloseable {
     }
 
     private void exchange(Driver running, StringBuilder batch, List<Run> asked)
-            throws InterruptedException, Rejected, Halted {
+            throws IOException, InterruptedException, Rejected, Halted {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
@@ -213,11 +213,11 @@ public final class Program implements AutoCloseable {
     }
 
     /// Ends the process, and says why it didn't respond.
-    private String how(Driver running) throws InterruptedException {
+    private String how(Driver running) throws IOException, InterruptedException {
         running.program.kill();
         StandardRun run = running.program.await();
         stop();
-        String errors = run.errors().beginning(2_000);
+        String errors = run.requireStarted().errors().beginning(2_000);
         if (run.exit().outOfMemory() || errors.contains("out of memory")) {
             return "runs out of memory in";
         }

@@ -14,6 +14,7 @@ import onsite.workshop.sandbox.Confinement;
 import onsite.workshop.sandbox.Confinement.Mount;
 import onsite.workshop.sandbox.Deadline;
 import onsite.workshop.sandbox.Exit;
+import onsite.workshop.sandbox.MachineTrouble;
 import onsite.workshop.sandbox.Sandbox;
 import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.sandbox.SharedLibraries;
@@ -72,10 +73,15 @@ final class ConfinedCompiler {
             if (attempt.trouble().isPresent()) {
                 throw new IOException(attempt.trouble().orElseThrow());
             }
+            Path program = folder.resolve("out/program");
+            if (attempt.exit().status() == 0
+                    && Files.exists(program)
+                    && !Files.isExecutable(program)) {
+                throw new IOException(program + " may not be executed");
+            }
             done =
                     attempt.exit().status() == 0
-                            && Files.isRegularFile(
-                                    folder.resolve("out/program"), LinkOption.NOFOLLOW_LINKS);
+                            && Files.isRegularFile(program, LinkOption.NOFOLLOW_LINKS);
             return new Outcome(
                     done ? Optional.of(folder) : Optional.empty(), attempt.said(), attempt.exit());
         } finally {
@@ -93,7 +99,7 @@ final class ConfinedCompiler {
             }
             return exit.killed()
                     ? Optional.of("the compiler was killed repeatedly")
-                    : CompilerLines.trouble(said);
+                    : MachineTrouble.failedStart(exit, said).or(() -> CompilerLines.trouble(said));
         }
     }
 

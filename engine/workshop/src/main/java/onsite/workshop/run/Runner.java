@@ -15,6 +15,7 @@ import onsite.exercise.Signature;
 import onsite.harness.Frame;
 import onsite.workshop.language.Program;
 import onsite.workshop.sandbox.Exit;
+import onsite.workshop.sandbox.MachineTrouble;
 import onsite.workshop.sandbox.SandboxedProcess;
 import onsite.workshop.wire.InputEncoder;
 
@@ -131,6 +132,9 @@ public final class Runner {
             watching.join();
             printing.join();
             feeding.join();
+            if (answers.outcomes().isEmpty()) {
+                MachineTrouble.requireStarted(exit, String.join("", printed.parts()));
+            }
             return new RunLog(
                     answers.outcomes(),
                     printed.parts(),

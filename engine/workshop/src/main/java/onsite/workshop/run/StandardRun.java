@@ -1,7 +1,9 @@
 package onsite.workshop.run;
 
+import java.io.IOException;
 import java.util.Map;
 import onsite.workshop.sandbox.Exit;
+import onsite.workshop.sandbox.MachineTrouble;
 
 /// What happened in one run of a standard-input program.
 ///
@@ -19,6 +21,12 @@ public record StandardRun(
         long memoryBytesMax) {
     public StandardRun {
         feedback = Map.copyOf(feedback);
+    }
+
+    /// @throws IOException if the program never ran
+    public StandardRun requireStarted() throws IOException {
+        MachineTrouble.requireStarted(exit, errors.beginning(2_000));
+        return this;
     }
 
     /// Whether it ended by itself, however.

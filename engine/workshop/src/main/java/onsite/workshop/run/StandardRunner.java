@@ -50,7 +50,7 @@ public final class StandardRunner {
             program.capture();
             StandardRun run = program.await();
             feeding.join();
-            return run;
+            return run.requireStarted();
         }
     }
 
