@@ -153,6 +153,7 @@ class FullDiskTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aCompiledProgramThatIsGoneIsNoRuntimeError(@TempDir Path home) throws Exception {
         Path file = TestContent.ALL.resolve("problems/two-sum/submissions/accepted/solution.go");

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BusyJudgeTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @SuppressWarnings("NullAway") // deciding needs no meters and no checker
     void whileOthersWaitOnlyAScoredComplexityIsMeasured(boolean scored) {
         var busy = new Explanations(null, null, null, null, () -> true);
         var accepted =

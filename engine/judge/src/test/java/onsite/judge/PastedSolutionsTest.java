@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Solutions in the habits of public repositories run as they are: with their own names, without
@@ -50,6 +51,7 @@ class PastedSolutionsTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @MethodSource("solutions")
     void runsUnchanged(String file) throws Exception {
@@ -57,6 +59,16 @@ class PastedSolutionsTest {
 
         assertThat(complaints(problem, language(file), Files.readString(FOLDER.resolve(file))))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theFirstOfEachLanguageRunsUnchanged(Language language) throws Exception {
+        runsUnchanged(
+                solutions().stream()
+                        .filter(file -> language(file) == language)
+                        .findFirst()
+                        .orElseThrow());
     }
 
     private static Language language(String file) {

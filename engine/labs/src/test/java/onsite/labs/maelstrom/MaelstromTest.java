@@ -61,6 +61,7 @@ class MaelstromTest {
         return report.conclusion().validity() + ": " + report.conclusion().sentence();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "ECHO, echoed \"HELLO",
