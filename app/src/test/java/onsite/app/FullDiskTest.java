@@ -158,7 +158,8 @@ class FullDiskTest {
     void aCompiledProgramThatIsGoneIsNoRuntimeError(@TempDir Path home) throws Exception {
         Path file = TestContent.ALL.resolve("problems/two-sum/submissions/accepted/solution.go");
         String right = body("two-sum", "go", Files.readString(file));
-        try (Server server = Server.start(ServerTest.surroundings(home, System.err), 0)) {
+        var surroundings = ServerTest.surroundings(home, System.err);
+        try (Server server = Server.start(surroundings, 0)) {
             var api = new ApiClient(server.address());
             assertThat(json(api.post("/api/v1/submissions", right)).get("verdict").asText())
                     .isEqualTo("AC");
