@@ -76,7 +76,11 @@ final class Candidate implements AutoCloseable {
     private static Path chromium() {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .flatMap(folder ->
-                        Stream.of("chromium", "chromium-browser", "google-chrome")
+                        Stream.of(
+                                        "chromium",
+                                        "chromium-browser",
+                                        "google-chrome",
+                                        "chromium-headless-shell")
                                 .map(name -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .findFirst()

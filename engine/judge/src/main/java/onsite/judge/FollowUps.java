@@ -38,6 +38,7 @@ final class FollowUps {
     private static final double SLOWDOWN_MAX = 1.4;
 
     private final Runner runner;
+    private final QuickRuns quickRuns;
     private final AnswerChecker checker;
     private final CpuLimits cpuLimits;
     private final Explanations explanations;
@@ -45,11 +46,13 @@ final class FollowUps {
 
     FollowUps(
             Runner runner,
+            QuickRuns quickRuns,
             AnswerChecker checker,
             CpuLimits cpuLimits,
             Explanations explanations,
             Bans bans) {
         this.runner = runner;
+        this.quickRuns = quickRuns;
         this.checker = checker;
         this.cpuLimits = cpuLimits;
         this.explanations = explanations;
@@ -103,15 +106,28 @@ final class FollowUps {
             throws IOException, InterruptedException, PackageFault {
         Problem problem = known.problem();
         var conclusion = new Conclusion(problem, known.submission().language(), checker, cpuLimit);
-        RunLog log =
-                runner.run(
+        Runner.Listener listener =
+                (i, outcome) ->
+                        !conclusion.isFailure(tests.get(i), outcome)
+                                && !isHopeless(problem, tests, i, outcome, cpuLimit);
+        var run =
+                new QuickRuns.Run(
+                        problem,
+                        known.submission(),
                         known.program(),
                         known.repetition().limits(),
                         cpuLimit.plus(GRACE),
-                        tests.stream().map(TestCase::input).toList(),
-                        (i, outcome) ->
-                                !conclusion.isFailure(tests.get(i), outcome)
-                                        && !isHopeless(problem, tests, i, outcome, cpuLimit));
+                        tests);
+        Optional<RunLog> quick = quickRuns.withoutOptimizer(run, listener);
+        RunLog log =
+                quick.isPresent()
+                        ? quick.get()
+                        : runner.run(
+                                run.program(),
+                                run.limits(),
+                                run.killedAt(),
+                                tests.stream().map(TestCase::input).toList(),
+                                listener);
         conclusion.take(tests, log);
         List<RunLog.Outcome> outcomes = log.outcomes();
         for (int i = 0; i < outcomes.size() && conclusion.verdict() == Verdict.ACCEPTED; i++) {

@@ -72,7 +72,7 @@ final class Judging {
         this.secondLook = new SecondLook(cpuLimits, explanations);
         this.quadraticTime = new QuadraticTime(explanations);
         this.bans = new Bans(reference, new ExtraMemory(runner));
-        this.followUps = new FollowUps(runner, checker, cpuLimits, explanations, bans);
+        this.followUps = new FollowUps(runner, quickRuns, checker, cpuLimits, explanations, bans);
         this.quickRuns = quickRuns;
         this.compilations = compilations;
         this.sandbox = sandbox;

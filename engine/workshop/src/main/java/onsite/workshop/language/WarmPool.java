@@ -13,12 +13,13 @@ import onsite.workshop.sandbox.Deadline;
 import onsite.workshop.sandbox.SandboxedProcess;
 
 /// Processes that are started before they are needed. Each is used once. The next one starts after
-/// it has ended, so that they don't compete for the CPU. If another one is ready, it waits a moment
-/// longer, so that the verdict reaches the screen first.
+/// it has ended, so that they don't compete for the CPU. It waits a moment, so that the verdict
+/// reaches the screen first, and longer if another one is ready.
 final class WarmPool implements AutoCloseable {
     private static final int FAILED_STARTS_MAX = 5;
     private static final long START_SECONDS_MAX = 60;
     private static final long REFILL_MILLIS = 200;
+    private static final long URGENT_REFILL_MILLIS = 30;
 
     /// Starts one process, which says `ready` on a line when it is.
     interface Starter {
@@ -60,12 +61,9 @@ final class WarmPool implements AutoCloseable {
     }
 
     private void refill() {
-        if (waiting.isEmpty()) {
-            fill(size);
-        } else {
-            CompletableFuture.delayedExecutor(REFILL_MILLIS, TimeUnit.MILLISECONDS, executor)
-                    .execute(() -> fill(size));
-        }
+        long millis = waiting.isEmpty() ? URGENT_REFILL_MILLIS : REFILL_MILLIS;
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, executor)
+                .execute(() -> fill(size));
     }
 
     private synchronized void fill(int wanted) {
