@@ -23,11 +23,7 @@ public final class Api implements Routes {
     Api(House house, PrometheusMeterRegistry registry) {
         this.registry = registry;
         this.submissions = house.submissions();
-        this.parts =
-                List.of(
-                        new CatalogRoutes(house),
-                        new SubmissionRoutes(house),
-                        new DraftRoutes(house));
+        this.parts = List.of(new CatalogRoutes(house), new SubmissionRoutes(house), new DraftRoutes(house));
     }
 
     @Override
@@ -40,11 +36,7 @@ public final class Api implements Routes {
         routes.get(
                 "/health",
                 context ->
-                        Json.answer(
-                                context,
-                                Json.object()
-                                        .put("status", "up")
-                                        .put("judging", submissions.underWay())),
+                        Json.answer(context, Json.object().put("status", "up").put("judging", submissions.underWay())),
                 Access.ANYONE);
     }
 }

@@ -36,9 +36,7 @@ final class AskCommand implements Callable<Integer> {
 
     private final Surroundings surroundings;
 
-    @Parameters(
-            paramLabel = "FILE",
-            description = "Each line has a problem or design:SLUG, a tab, and a question.")
+    @Parameters(paramLabel = "FILE", description = "Each line has a problem or design:SLUG, a tab, and a question.")
     private Path file = Path.of("");
 
     AskCommand(Surroundings surroundings) {
@@ -65,22 +63,14 @@ final class AskCommand implements Callable<Integer> {
             String typed = line[1].strip();
             Optional<Slug> slug =
                     Optional.of(name.replace(DESIGN, "")).filter(Slug::isSlug).map(Slug::new);
-            Optional<List<String>> reply =
-                    name.startsWith(DESIGN)
-                            ? slug.map(it -> designs.interviews().get(it))
-                                    .map(design -> ask(understanding, design, typed))
-                            : slug.flatMap(content.catalog()::problem)
-                                    .map(problem -> ask(understanding, problem, typed));
+            Optional<List<String>> reply = name.startsWith(DESIGN)
+                    ? slug.map(it -> designs.interviews().get(it)).map(design -> ask(understanding, design, typed))
+                    : slug.flatMap(content.catalog()::problem).map(problem -> ask(understanding, problem, typed));
             printed.add(name + "\t" + typed);
-            printed.addAll(
-                    reply.orElseThrow(() ->
-                            new BadInput(where + " names no problem or design: " + name + ".")));
+            printed.addAll(reply.orElseThrow(() -> new BadInput(where + " names no problem or design: " + name + ".")));
         }
         if (!understanding.knowsMeaning()) {
-            surroundings
-                    .terminal()
-                    .err()
-                    .println("Only words count until you run ./onsite models fetch.");
+            surroundings.terminal().err().println("Only words count until you run ./onsite models fetch.");
         }
         printed.forEach(surroundings.terminal().out()::println);
         return Exit.DONE;
@@ -97,34 +87,28 @@ final class AskCommand implements Callable<Integer> {
     private static List<String> ask(Understanding understanding, Problem problem, String typed) {
         Map<Integer, Question> questions = Clarifications.of(problem);
         Meant meant = Clarifications.meant(understanding, typed, questions);
-        List<Question> found =
-                meant.questions().stream()
-                        .map(number -> Objects.requireNonNull(questions.get(number)))
-                        .toList();
+        List<Question> found = meant.questions().stream()
+                .map(number -> Objects.requireNonNull(questions.get(number)))
+                .toList();
         return meant.sure()
                 ? says(TypedQuestion.answer(typed, meant.questions().getFirst(), found.getFirst()))
                 : offers(found.stream().map(each -> each.question() + " → " + each.answer()));
     }
 
-    private static List<String> ask(
-            Understanding understanding, DesignInterview design, String typed) {
+    private static List<String> ask(Understanding understanding, DesignInterview design, String typed) {
         Interviewing.Line reply = reply(understanding, design, typed);
-        Map<String, String> fields =
-                Understood.fields(understanding, typed, after(design, List.of()));
-        boolean answered =
-                Stream.of("facts", "reply").anyMatch(it -> !fields.getOrDefault(it, "").isEmpty());
+        Map<String, String> fields = Understood.fields(understanding, typed, after(design, List.of()));
+        boolean answered = Stream.of("facts", "reply")
+                .anyMatch(it -> !fields.getOrDefault(it, "").isEmpty());
         return answered
                 ? says(reply.text())
-                : offers(
-                        reply.choices().stream()
-                                .map(each ->
-                                        each + " → " + reply(understanding, design, each).text()));
+                : offers(reply.choices().stream()
+                        .map(each -> each + " → "
+                                + reply(understanding, design, each).text()));
     }
 
-    private static Interviewing.Line reply(
-            Understanding understanding, DesignInterview design, String typed) {
-        Map<String, String> fields =
-                Understood.fields(understanding, typed, after(design, List.of()));
+    private static Interviewing.Line reply(Understanding understanding, DesignInterview design, String typed) {
+        Map<String, String> fields = Understood.fields(understanding, typed, after(design, List.of()));
         return after(design, List.of(new Act(Act.Kind.SAY, fields, Instant.EPOCH)))
                 .lines()
                 .getLast();
@@ -134,9 +118,7 @@ final class AskCommand implements Callable<Integer> {
     static Interviewing after(DesignInterview design, List<Act> acts) {
         var begin = new Act(Act.Kind.BEGIN, Map.of("level", "senior"), Instant.EPOCH);
         return new Interviewing(
-                design,
-                Stream.concat(Stream.of(begin), acts.stream()).toList(),
-                outcome -> {
+                design, Stream.concat(Stream.of(begin), acts.stream()).toList(), outcome -> {
                     throw new IllegalStateException("Nothing ran, but there is " + outcome);
                 });
     }
@@ -146,8 +128,8 @@ final class AskCommand implements Callable<Integer> {
     }
 
     private static List<String> offers(Stream<String> choices) {
-        List<String> lines =
-                choices.map(each -> "  offers  " + each.strip().replaceAll("\\s+", " ")).toList();
+        List<String> lines = choices.map(each -> "  offers  " + each.strip().replaceAll("\\s+", " "))
+                .toList();
         return lines.isEmpty() ? List.of("  has no answer") : lines;
     }
 }

@@ -58,15 +58,14 @@ record AtHome(Surroundings surroundings, Home home, int port) implements Hosting
             Function<ExerciseId, Optional<Grader>> graders,
             SharedWorkshop shared,
             JudgingMetrics metrics) {
-        var submissions =
-                new Submissions(
-                        graders,
-                        shared::mayRun,
-                        store.submissions(),
-                        Claims.open(home.claims()),
-                        metrics,
-                        surroundings.clock(),
-                        new SecureRandom());
+        var submissions = new Submissions(
+                graders,
+                shared::mayRun,
+                store.submissions(),
+                Claims.open(home.claims()),
+                metrics,
+                surroundings.clock(),
+                new SecureRandom());
         return new Judging(submissions, submissions::close);
     }
 
@@ -92,13 +91,12 @@ record AtHome(Surroundings surroundings, Home home, int port) implements Hosting
 
     @Override
     public CompletableFuture<?> readAhead(PerPerson<PracticeHistory> practice) {
-        Executor threads = task -> Thread.ofPlatform().daemon().name("remembering").start(task);
+        Executor threads =
+                task -> Thread.ofPlatform().daemon().name("remembering").start(task);
         return CompletableFuture.supplyAsync(() -> practice.of(Person.LOCAL), threads)
                 .thenCompose(history -> history.readAhead(threads))
                 .exceptionally(e -> {
-                    log.debug(
-                            "the practice history can't be read ahead; the first page that needs it tries again",
-                            e);
+                    log.debug("the practice history can't be read ahead; the first page that needs it tries again", e);
                     return null;
                 });
     }
@@ -106,8 +104,7 @@ record AtHome(Surroundings surroundings, Home home, int port) implements Hosting
     @Override
     public WebServer listen(Site site, Optional<Supplier<Site>> latest, MeterRegistry registry) {
         var random = new SecureRandom();
-        return WebServer.start(
-                port, site, latest, new Guard(random), AccessToken.of(home, random), registry);
+        return WebServer.start(port, site, latest, new Guard(random), AccessToken.of(home, random), registry);
     }
 
     @Override

@@ -39,11 +39,10 @@ record BackgroundTraining(String launcher, BooleanSupplier judging) implements R
     @Override
     public void run() {
         try {
-            supervise(
-                    new ProcessBuilder("sh", launcher, "--train-in-background")
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start());
+            supervise(new ProcessBuilder("sh", launcher, "--train-in-background")
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start());
         } catch (IOException e) {
             log.debug("the training has ended, or never began", e);
         } catch (InterruptedException e) {

@@ -19,22 +19,21 @@ import onsite.app.threads.KataExercises;
 
 /// What people can practice. A new kind of exercise adds one line.
 public final class Features {
-    public static final List<Feature> ALL =
-            List.of(
-                    new CodingProblems(),
-                    new CodeReviews(),
-                    new InterviewQuestions(),
-                    new Cards(),
-                    new ObjectExercises(),
-                    new KataExercises(),
-                    new LabExercises(),
-                    new SystemDesigns(),
-                    new Incidents(),
-                    new SquashExercises(),
-                    new AssistedRounds(),
-                    new Capacities(),
-                    new OtherSites(),
-                    new OwnStories());
+    public static final List<Feature> ALL = List.of(
+            new CodingProblems(),
+            new CodeReviews(),
+            new InterviewQuestions(),
+            new Cards(),
+            new ObjectExercises(),
+            new KataExercises(),
+            new LabExercises(),
+            new SystemDesigns(),
+            new Incidents(),
+            new SquashExercises(),
+            new AssistedRounds(),
+            new Capacities(),
+            new OtherSites(),
+            new OwnStories());
 
     private Features() {}
 }

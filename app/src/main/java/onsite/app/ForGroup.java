@@ -61,10 +61,7 @@ record ForGroup(Surroundings surroundings, GroupSettings settings, int port) imp
     @Override
     public RunningShops shops(SharedWorkshop shared, Path folder) {
         return RunningShops.ofGroup(
-                shared,
-                folder,
-                Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
-                surroundings.clock());
+                shared, folder, Math.max(1, Runtime.getRuntime().availableProcessors() / 2), surroundings.clock());
     }
 
     @Override
@@ -76,26 +73,16 @@ record ForGroup(Surroundings surroundings, GroupSettings settings, int port) imp
         Edition edition = Edition.of(surroundings.content());
         Clock clock = surroundings.clock();
         var submissions =
-                Submissions.ofGroup(
-                        graders,
-                        shared::mayRun,
-                        store,
-                        edition.text(),
-                        metrics,
-                        clock,
-                        new SecureRandom());
+                Submissions.ofGroup(graders, shared::mayRun, store, edition.text(), metrics, clock, new SecureRandom());
         if (!settings.judging()) {
             return new Judging(submissions, submissions::close);
         }
         int cores = Runtime.getRuntime().availableProcessors();
-        var worker =
-                ServersWorker.start(() -> Worker.of(store, graders, shared, edition, cores, clock));
-        return new Judging(
-                submissions,
-                () -> {
-                    submissions.close();
-                    worker.close();
-                });
+        var worker = ServersWorker.start(() -> Worker.of(store, graders, shared, edition, cores, clock));
+        return new Judging(submissions, () -> {
+            submissions.close();
+            worker.close();
+        });
     }
 
     @Override
@@ -118,8 +105,7 @@ record ForGroup(Surroundings surroundings, GroupSettings settings, int port) imp
 
     @Override
     public List<Assigned> homework(Store store, Person person, Exercises exercises) {
-        LocalDate today =
-                LocalDate.ofInstant(surroundings.clock().instant(), ZoneId.systemDefault());
+        LocalDate today = LocalDate.ofInstant(surroundings.clock().instant(), ZoneId.systemDefault());
         return new DueWork(store, today).of(person, exercises);
     }
 
@@ -139,8 +125,7 @@ record ForGroup(Surroundings surroundings, GroupSettings settings, int port) imp
         }
         new Invitations(store, surroundings.clock())
                 .first()
-                .ifPresent(path ->
-                        lines.add("To become its first administrator, open " + address + path));
+                .ifPresent(path -> lines.add("To become its first administrator, open " + address + path));
         return lines;
     }
 }

@@ -16,8 +16,7 @@ import onsite.app.web.Group;
 /// @param database its URL
 /// @param listen the network interface
 /// @param judging whether the server is a worker, too
-record GroupSettings(
-        String database, Group group, Optional<Provider> provider, String listen, boolean judging) {
+record GroupSettings(String database, Group group, Optional<Provider> provider, String listen, boolean judging) {
     static final String DATABASE = "ONSITE_DATABASE";
     static final String ADDRESS = "ONSITE_ADDRESS";
     static final String LISTEN = "ONSITE_LISTEN";
@@ -33,11 +32,10 @@ record GroupSettings(
         Optional<URI> address = setting(settings, ADDRESS).map(GroupSettings::address);
         String listen = setting(settings, LISTEN).orElse("127.0.0.1");
         if (!literal(listen).isLoopbackAddress() && address.isEmpty()) {
-            throw new BadInput(
-                    "To listen on "
-                            + listen
-                            + ", Onsite needs the address that people will open, such as --address"
-                            + " https://onsite.example.org.");
+            throw new BadInput("To listen on "
+                    + listen
+                    + ", Onsite needs the address that people will open, such as --address"
+                    + " https://onsite.example.org.");
         }
         String judging = setting(settings, JUDGING).orElse("yes");
         if (!judging.matches("yes|no")) {
@@ -52,25 +50,20 @@ record GroupSettings(
     }
 
     private static Optional<String> setting(Map<String, String> settings, String name) {
-        return Optional.ofNullable(settings.get(name))
-                .map(String::strip)
-                .filter(it -> !it.isEmpty());
+        return Optional.ofNullable(settings.get(name)).map(String::strip).filter(it -> !it.isEmpty());
     }
 
     private static InetAddress literal(String listen) {
         try {
             return InetAddress.ofLiteral(listen);
         } catch (IllegalArgumentException e) {
-            throw new BadInput(
-                    "--listen takes an IP address such as 0.0.0.0, not '" + listen + "'.", e);
+            throw new BadInput("--listen takes an IP address such as 0.0.0.0, not '" + listen + "'.", e);
         }
     }
 
     private static URI address(String text) {
         String mistake =
-                "--address takes a URL without a path, such as https://onsite.example.org, not '"
-                        + text
-                        + "'.";
+                "--address takes a URL without a path, such as https://onsite.example.org, not '" + text + "'.";
         try {
             var address = new URI(text.toLowerCase(Locale.ROOT).replaceFirst("/$", ""));
             if (!address.toString().matches("https?://[^/?#@]+") || address.getHost() == null) {

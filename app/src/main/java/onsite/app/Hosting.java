@@ -37,10 +37,7 @@ sealed interface Hosting permits AtHome, ForGroup {
     record Judging(Submissions submissions, Runnable stop) {}
 
     Judging judging(
-            Store store,
-            Function<ExerciseId, Optional<Grader>> graders,
-            SharedWorkshop shared,
-            JudgingMetrics metrics);
+            Store store, Function<ExerciseId, Optional<Grader>> graders, SharedWorkshop shared, JudgingMetrics metrics);
 
     OwnModel languageModel();
 

@@ -21,16 +21,10 @@ final class InviteCommand implements Callable<Integer> {
     @Option(names = "--database", paramLabel = "URL", description = "default: ONSITE_DATABASE")
     private @Nullable String database;
 
-    @Option(
-            names = "--address",
-            paramLabel = "URL",
-            description = "of the server; default: ONSITE_ADDRESS")
+    @Option(names = "--address", paramLabel = "URL", description = "of the server; default: ONSITE_ADDRESS")
     private @Nullable String address;
 
-    @Option(
-            names = "--role",
-            paramLabel = "ROLE",
-            description = "member (the default), teacher or administrator")
+    @Option(names = "--role", paramLabel = "ROLE", description = "member (the default), teacher or administrator")
     private String role = Role.MEMBER.word();
 
     @Option(names = "--count", paramLabel = "N", description = "default: 1")
@@ -42,30 +36,17 @@ final class InviteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Role chosen =
-                Role.of(role)
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        "--role is member, teacher or administrator, not '"
-                                                + role
-                                                + "'."));
+        Role chosen = Role.of(role)
+                .orElseThrow(() -> new BadInput("--role is member, teacher or administrator, not '" + role + "'."));
         if (count < 1 || count > Invitations.AT_ONCE_MAX) {
-            throw new BadInput(
-                    "--count takes 1 to " + Invitations.AT_ONCE_MAX + ", not " + count + ".");
+            throw new BadInput("--count takes 1 to " + Invitations.AT_ONCE_MAX + ", not " + count + ".");
         }
         Map<String, String> variables = new HashMap<>(surroundings.environment());
         variables.compute(GroupSettings.DATABASE, (_, set) -> database == null ? set : database);
         variables.compute(GroupSettings.ADDRESS, (_, set) -> address == null ? set : address);
-        GroupSettings settings =
-                GroupSettings.of(variables)
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        "Name the group's database with --database or ONSITE_DATABASE."));
-        String server =
-                settings.group()
-                        .address()
-                        .map(Object::toString)
-                        .orElse("http://127.0.0.1:" + QuickStart.PORT);
+        GroupSettings settings = GroupSettings.of(variables)
+                .orElseThrow(() -> new BadInput("Name the group's database with --database or ONSITE_DATABASE."));
+        String server = settings.group().address().map(Object::toString).orElse("http://127.0.0.1:" + QuickStart.PORT);
         try (Store store = Store.open(settings.database())) {
             var invitations = new Invitations(store, surroundings.clock());
             for (int i = 0; i < count; i++) {

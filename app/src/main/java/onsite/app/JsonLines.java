@@ -13,19 +13,18 @@ import java.time.format.DateTimeFormatter;
 final class JsonLines extends LayoutBase<ILoggingEvent> {
     @Override
     public String doLayout(ILoggingEvent event) {
-        ObjectNode json =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put(
-                                "@timestamp",
-                                DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
-                                        event.getInstant().atZone(ZoneId.systemDefault())))
-                        .put("@version", "1")
-                        .put("message", event.getFormattedMessage())
-                        .put("logger_name", event.getLoggerName())
-                        .put("thread_name", event.getThreadName())
-                        .put("level", event.getLevel().toString())
-                        .put("level_value", event.getLevel().toInt());
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put(
+                        "@timestamp",
+                        DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                                event.getInstant().atZone(ZoneId.systemDefault())))
+                .put("@version", "1")
+                .put("message", event.getFormattedMessage())
+                .put("logger_name", event.getLoggerName())
+                .put("thread_name", event.getThreadName())
+                .put("level", event.getLevel().toString())
+                .put("level_value", event.getLevel().toInt());
         if (event.getThrowableProxy() != null) {
             json.put("stack_trace", ThrowableProxyUtil.asString(event.getThrowableProxy()));
         }

@@ -29,53 +29,42 @@ public final class Main {
     public static void main(String[] words) {
         try {
             run(words);
-        } catch (NoClassDefFoundError
-                | OutOfMemoryError e) { // the JVM's exit code 1 would mean a wrong answer
-            System.err.println(
-                    "Onsite ran out of memory or file handles, or one of its files is damaged: "
-                            + e);
+        } catch (NoClassDefFoundError | OutOfMemoryError e) { // the JVM's exit code 1 would mean a wrong answer
+            System.err.println("Onsite ran out of memory or file handles, or one of its files is damaged: " + e);
             System.exit(Exit.JUDGE_ERROR);
         }
     }
 
     private static void run(String[] words) {
         Map<String, String> environment = System.getenv();
-        Terminal terminal =
-                Terminal.of(
-                        utf8(FileDescriptor.out),
-                        utf8(FileDescriptor.err),
-                        "terminal".equals(System.getProperty("onsite.out")),
-                        "terminal".equals(System.getProperty("onsite.err")),
-                        environment);
+        Terminal terminal = Terminal.of(
+                utf8(FileDescriptor.out),
+                utf8(FileDescriptor.err),
+                "terminal".equals(System.getProperty("onsite.out")),
+                "terminal".equals(System.getProperty("onsite.err")),
+                environment);
         String named = System.getProperty("onsite.content", "content");
-        Path content =
-                Path.of(environment.getOrDefault("ONSITE_CONTENT", named))
-                        .toAbsolutePath()
-                        .normalize();
+        Path content = Path.of(environment.getOrDefault("ONSITE_CONTENT", named))
+                .toAbsolutePath()
+                .normalize();
         Path userHome = Path.of(System.getProperty("user.home"));
         if (words.length > 0 && words[0].equals("judge")) {
-            ServerClient.Reply reply =
-                    new ServerClient(terminal, environment, userHome, content).run(List.of(words));
+            ServerClient.Reply reply = new ServerClient(terminal, environment, userHome, content).run(List.of(words));
             if (reply.exit().isPresent()) {
                 // System.exit would first search every jar for a logger.
                 Runtime.getRuntime().halt(reply.exit().getAsInt());
             }
             terminal = terminal.skipping(reply.lines());
         }
-        var surroundings =
-                new Surroundings(
-                        terminal,
-                        environment,
-                        userHome,
-                        content,
-                        Optional.ofNullable(System.getProperty("onsite.snapshot")).map(Path::of),
-                        Clock.systemUTC(),
-                        Features.ALL);
-        System.exit(
-                QuickStart.run(
-                        surroundings,
-                        port -> Serving.untilStopped(surroundings, environment, port),
-                        words));
+        var surroundings = new Surroundings(
+                terminal,
+                environment,
+                userHome,
+                content,
+                Optional.ofNullable(System.getProperty("onsite.snapshot")).map(Path::of),
+                Clock.systemUTC(),
+                Features.ALL);
+        System.exit(QuickStart.run(surroundings, port -> Serving.untilStopped(surroundings, environment, port), words));
     }
 
     private static PrintStream utf8(FileDescriptor stream) {

@@ -23,8 +23,7 @@ import onsite.exercise.ExerciseId;
 record OwnServerPages(Surroundings surroundings) implements ExercisePages {
 
     @Override
-    public Map<ExerciseId, String> mistakes(List<ExerciseId> exercises)
-            throws InterruptedException {
+    public Map<ExerciseId, String> mistakes(List<ExerciseId> exercises) throws InterruptedException {
         try {
             Path home = Files.createTempDirectory("onsite-pages");
             try (Server server = Server.start(in(home), 0);
@@ -51,21 +50,18 @@ record OwnServerPages(Surroundings surroundings) implements ExercisePages {
                 surroundings.features());
     }
 
-    private static Map<ExerciseId, String> mistakes(
-            List<ExerciseId> exercises, Server server, HttpClient client)
+    private static Map<ExerciseId, String> mistakes(List<ExerciseId> exercises, Server server, HttpClient client)
             throws IOException, InterruptedException {
         var mistakes = new HashMap<ExerciseId, String>();
         for (ExerciseId exercise : exercises) {
             String address = Exercises.address(exercise);
-            var request =
-                    HttpRequest.newBuilder(URI.create(server.address() + address))
-                            .header("Accept", "text/html")
-                            .header("Authorization", server.token().authorization())
-                            .build();
+            var request = HttpRequest.newBuilder(URI.create(server.address() + address))
+                    .header("Accept", "text/html")
+                    .header("Authorization", server.token().authorization())
+                    .build();
             int status = client.send(request, BodyHandlers.discarding()).statusCode();
             if (status != 200) {
-                mistakes.put(
-                        exercise, "Its page " + address + " fails with status " + status + ".");
+                mistakes.put(exercise, "Its page " + address + " fails with status " + status + ".");
             }
         }
         return mistakes;

@@ -66,7 +66,8 @@ import picocli.CommandLine.Mixin;
 public final class Program implements Callable<Integer> {
     private final IntFunction<Integer> server;
 
-    @Mixin private ServeCommand.Port port = new ServeCommand.Port();
+    @Mixin
+    private ServeCommand.Port port = new ServeCommand.Port();
 
     private Program(IntFunction<Integer> server) {
         this.server = server;
@@ -78,9 +79,7 @@ public final class Program implements Callable<Integer> {
     /// @return the exit code
     public static int run(Surroundings surroundings, IntFunction<Integer> server, String... words) {
         Terminal terminal = surroundings.terminal();
-        var line =
-                new CommandLine(new Program(server))
-                        .addSubcommand(new ServeCommand(surroundings, server));
+        var line = new CommandLine(new Program(server)).addSubcommand(new ServeCommand(surroundings, server));
         if (words.length > 0 && words[0].equals("judge")) {
             line.addSubcommand(new JudgeCommand(surroundings));
         } else if (!serves(words)) {
@@ -108,62 +107,39 @@ public final class Program implements Callable<Integer> {
     }
 
     private static void addCommands(CommandLine line, Surroundings surroundings) {
-        var content =
-                CommandGroup.of(
-                                "content",
-                                "For authors: creates and checks problems.",
-                                "Use ./onsite content check, new, table or ask.")
-                        .addSubcommand(
-                                new ContentCheckCommand(
-                                        surroundings, new OwnServerPages(surroundings)))
-                        .addSubcommand(new ContentNewCommand(surroundings))
-                        .addSubcommand(new ContentTableCommand(surroundings))
-                        .addSubcommand(new AskCommand(surroundings))
-                        .addSubcommand(new ListReviewsCommand(surroundings));
-        var cards =
-                new CommandLine(new CardsCommand(surroundings))
-                        .addSubcommand(new CardsExportCommand(surroundings))
-                        .addSubcommand(new CardsImportCommand(surroundings))
-                        .addSubcommand(new CardsCheckCommand(surroundings));
+        var content = CommandGroup.of(
+                        "content",
+                        "For authors: creates and checks problems.",
+                        "Use ./onsite content check, new, table or ask.")
+                .addSubcommand(new ContentCheckCommand(surroundings, new OwnServerPages(surroundings)))
+                .addSubcommand(new ContentNewCommand(surroundings))
+                .addSubcommand(new ContentTableCommand(surroundings))
+                .addSubcommand(new AskCommand(surroundings))
+                .addSubcommand(new ListReviewsCommand(surroundings));
+        var cards = new CommandLine(new CardsCommand(surroundings))
+                .addSubcommand(new CardsExportCommand(surroundings))
+                .addSubcommand(new CardsImportCommand(surroundings))
+                .addSubcommand(new CardsCheckCommand(surroundings));
         var models =
-                new CommandLine(new ModelsCommand(surroundings))
-                        .addSubcommand(new ModelsCommand.Fetch(surroundings));
-        var memory =
-                CommandGroup.of(
-                                "memory",
-                                "Shows how the memory model works.",
-                                "Use ./onsite memory replay.")
-                        .addSubcommand(new MemoryReplayCommand(surroundings));
-        var system =
-                CommandGroup.of(
-                                "system",
-                                "Runs systems that you can load and break.",
-                                "Use ./onsite system list, run or engines.")
-                        .addSubcommand(new SystemListCommand(surroundings))
-                        .addSubcommand(new SystemRunCommand(surroundings, System.in))
-                        .addSubcommand(new EnginesCommand(surroundings));
-        var offers =
-                CommandGroup.of(
-                                "offers",
-                                "Compares job offers.",
-                                "Use ./onsite offers compare FILE….")
-                        .addSubcommand(
-                                new CompareOffersCommand(
-                                        surroundings.terminal(), surroundings.clock()));
-        var history =
-                CommandGroup.of(
-                                "history",
-                                "Checks what concurrent clients saw.",
-                                "Use ./onsite history check --model MODEL FILE.")
-                        .addSubcommand(
-                                new HistoryCheckCommand(
-                                        surroundings.terminal(), surroundings.clock()));
-        var design =
-                CommandGroup.of(
-                                "design",
-                                "Simulates system designs.",
-                                "Use ./onsite design simulate FILE.")
-                        .addSubcommand(new SimulateCommand(surroundings.terminal()));
+                new CommandLine(new ModelsCommand(surroundings)).addSubcommand(new ModelsCommand.Fetch(surroundings));
+        var memory = CommandGroup.of("memory", "Shows how the memory model works.", "Use ./onsite memory replay.")
+                .addSubcommand(new MemoryReplayCommand(surroundings));
+        var system = CommandGroup.of(
+                        "system",
+                        "Runs systems that you can load and break.",
+                        "Use ./onsite system list, run or engines.")
+                .addSubcommand(new SystemListCommand(surroundings))
+                .addSubcommand(new SystemRunCommand(surroundings, System.in))
+                .addSubcommand(new EnginesCommand(surroundings));
+        var offers = CommandGroup.of("offers", "Compares job offers.", "Use ./onsite offers compare FILE….")
+                .addSubcommand(new CompareOffersCommand(surroundings.terminal(), surroundings.clock()));
+        var history = CommandGroup.of(
+                        "history",
+                        "Checks what concurrent clients saw.",
+                        "Use ./onsite history check --model MODEL FILE.")
+                .addSubcommand(new HistoryCheckCommand(surroundings.terminal(), surroundings.clock()));
+        var design = CommandGroup.of("design", "Simulates system designs.", "Use ./onsite design simulate FILE.")
+                .addSubcommand(new SimulateCommand(surroundings.terminal()));
         line.addSubcommand(new JudgeCommand(surroundings))
                 .addSubcommand(new ProblemsCommand(surroundings))
                 .addSubcommand(new StartCommand(surroundings))
@@ -209,22 +185,19 @@ public final class Program implements Callable<Integer> {
     }
 
     private static CommandLine drill(Surroundings surroundings) {
-        CommandLine drill =
-                CommandGroup.of(
-                        "drill",
-                        "Puts you on call for a shop in which something breaks.",
-                        "Use ./onsite drill list, start, status, do, pin, tell or stop.");
+        CommandLine drill = CommandGroup.of(
+                "drill",
+                "Puts you on call for a shop in which something breaks.",
+                "Use ./onsite drill list, start, status, do, pin, tell or stop.");
         DrillCommands.all(surroundings).forEach(drill::addSubcommand);
         return drill;
     }
 
     private static void offerHelp(CommandLine line) {
-        line.getSubcommands()
-                .values()
-                .forEach(command -> {
-                    command.getCommandSpec().mixinStandardHelpOptions(true);
-                    offerHelp(command);
-                });
+        line.getSubcommands().values().forEach(command -> {
+            command.getCommandSpec().mixinStandardHelpOptions(true);
+            offerHelp(command);
+        });
     }
 
     @Override

@@ -25,11 +25,9 @@ final class Resting {
     /// Until the program ends.
     static void watch() {
         var resting = new Resting(Resting::collections, Resting::collect);
-        var _ =
-                Executors.newSingleThreadScheduledExecutor(
-                                Thread.ofPlatform().daemon().name("resting").factory())
-                        .scheduleWithFixedDelay(
-                                resting::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        var _ = Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofPlatform().daemon().name("resting").factory())
+                .scheduleWithFixedDelay(resting::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     }
 
     /// Releases once for each rest.

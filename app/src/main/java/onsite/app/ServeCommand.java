@@ -18,7 +18,8 @@ final class ServeCommand implements Callable<Integer> {
     private final Surroundings surroundings;
     private final IntFunction<Integer> server;
 
-    @Mixin private Port port = new Port();
+    @Mixin
+    private Port port = new Port();
 
     @Option(
             names = "--database",
@@ -76,16 +77,14 @@ final class ServeCommand implements Callable<Integer> {
         Map<String, String> settings = new HashMap<>(surroundings.environment());
         settings.putAll(options);
         if (GroupSettings.of(settings).isEmpty()) {
-            throw new BadInput(
-                    "A group's server needs a database: add --database postgresql://USER@HOST/NAME.");
+            throw new BadInput("A group's server needs a database: add --database postgresql://USER@HOST/NAME.");
         }
         return serve(number -> Serving.untilStopped(surroundings, settings, number), port);
     }
 
     static Integer serve(IntFunction<Integer> server, Port port) {
         if (port.number < 0 || port.number > QuickStart.PORT_MAX) {
-            throw new BadInput(
-                    "--port takes 0 to " + QuickStart.PORT_MAX + ", not " + port.number + ".");
+            throw new BadInput("--port takes 0 to " + QuickStart.PORT_MAX + ", not " + port.number + ".");
         }
         return server.apply(port.number);
     }

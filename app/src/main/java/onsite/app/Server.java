@@ -100,71 +100,57 @@ final class Server implements AutoCloseable {
         Assets assets = awaited(preparing);
         Store store = awaited(opening);
         registry.more().counter("onsite.store.queries", List.of(), store, Store::queries);
-        registry.more()
-                .counter("onsite.store.writing.seconds", List.of(), store, Store::writingSeconds);
+        registry.more().counter("onsite.store.writing.seconds", List.of(), store, Store::writingSeconds);
         SharedWorkshop shared = hosting.workshop();
-        Hosting.Judging judging =
-                hosting.judging(
-                        store,
-                        id -> surroundings.grader(id, content.get(), shared),
-                        shared,
-                        new JudgingMetrics(registry));
+        Hosting.Judging judging = hosting.judging(
+                store, id -> surroundings.grader(id, content.get(), shared), shared, new JudgingMetrics(registry));
         Submissions submissions = judging.submissions();
         var systems = new LiveSystems(home.directory().resolve("systems/watched"));
         var recordings = new Recordings(home.directory(), surroundings.clock());
         var shops = hosting.shops(shared, home.directory().resolve("shops"));
         var live = new LiveRooms(store.signals());
         var network = new LocalNetwork(surroundings.environment());
-        var wiring =
-                new Wiring(
-                        surroundings,
-                        home,
-                        store,
-                        surroundings.models(),
-                        hosting,
-                        shared,
-                        submissions,
-                        live,
-                        network,
-                        systems,
-                        shops,
-                        recordings,
-                        templates
-                                .map(folder ->
-                                        Templates.inDevelopment(
-                                                folder,
-                                                home.cache().resolve("templates"),
-                                                shared::protection))
-                                .orElseGet(() -> Templates.precompiled(assets, shared::protection)),
-                        registry,
-                        random);
+        var wiring = new Wiring(
+                surroundings,
+                home,
+                store,
+                surroundings.models(),
+                hosting,
+                shared,
+                submissions,
+                live,
+                network,
+                systems,
+                shops,
+                recordings,
+                templates
+                        .map(folder ->
+                                Templates.inDevelopment(folder, home.cache().resolve("templates"), shared::protection))
+                        .orElseGet(() -> Templates.precompiled(assets, shared::protection)),
+                registry,
+                random);
         PerPerson<PracticeHistory> practice = wiring.practice(content.get());
         var reading = hosting.readAhead(practice);
         Site site = wiring.site(content.get(), practice);
-        Optional<Supplier<Site>> latest =
-                templates.map(_ ->
-                        new Latest<>(
-                                surroundings.content(),
-                                () -> {
-                                    Content now = read(surroundings);
-                                    content.set(now);
-                                    return wiring.site(now, wiring.practice(now));
-                                }));
+        Optional<Supplier<Site>> latest = templates.map(_ -> new Latest<>(surroundings.content(), () -> {
+            Content now = read(surroundings);
+            content.set(now);
+            return wiring.site(now, wiring.practice(now));
+        }));
         try {
             WebServer web = hosting.listen(site, latest, registry);
-            List<Runnable> stops =
-                    List.of(
-                            hosting.accompany(store, web),
-                            systems::close,
-                            shops::close,
-                            judging.stop(),
-                            network::close,
-                            web::close,
-                            live::close,
-                            recordings::close,
-                            shared::close,
-                            store::close,
-                            garbage::close);
+            List<Runnable> stops = List.of(
+                    hosting.accompany(store, web),
+                    systems::close,
+                    shops::close,
+                    judging.stop(),
+                    network::close,
+                    web::close,
+                    live::close,
+                    recordings::close,
+                    shared::close,
+                    store::close,
+                    garbage::close);
             var training = BackgroundTraining.ifDue(() -> submissions.underWay() > 0);
             Duration headStart = training.isPresent() ? UNTRAINED_HEAD_START : HEAD_START;
             var _ = reading.thenRun(() -> shared.openAfter(headStart));
@@ -212,9 +198,7 @@ final class Server implements AutoCloseable {
         try {
             return task.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(e.getCause());
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the start was interrupted", e);

@@ -27,21 +27,16 @@ final class Serving {
         Optional<Path> templates =
                 Optional.ofNullable(System.getProperty("onsite.templates")).map(Path::of);
         Optional<GroupSettings> group = GroupSettings.of(settings);
-        Server server =
-                group.isPresent()
-                        ? Server.start(
-                                surroundings,
-                                new ForGroup(surroundings, group.get(), port),
-                                templates)
-                        : Server.start(surroundings, port, templates);
+        Server server = group.isPresent()
+                ? Server.start(surroundings, new ForGroup(surroundings, group.get(), port), templates)
+                : Server.start(surroundings, port, templates);
         Runtime.getRuntime()
-                .addShutdownHook(
-                        new Thread(
-                                () -> {
-                                    server.close();
-                                    ended.countDown();
-                                },
-                                "shutdown"));
+                .addShutdownHook(new Thread(
+                        () -> {
+                            server.close();
+                            ended.countDown();
+                        },
+                        "shutdown"));
         server.greeting().forEach(surroundings.terminal().out()::println);
         if (group.isEmpty()) { // a group's heap can be so large that people would notice the pause
             Resting.watch();

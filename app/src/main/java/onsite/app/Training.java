@@ -30,34 +30,31 @@ import onsite.app.terminal.Terminal;
 /// `onsite judge` gets two smaller caches, in the folder that `onsite.caches` names: `client.aot`
 /// beside a server, and `judge.aot` without one.
 public final class Training {
-    private static final List<String> PATHS =
-            List.of(
-                    "/today",
-                    "/review",
-                    "/progress",
-                    "/problems",
-                    "/practice",
-                    "/search?q=two+sum",
-                    "/problems/two-sum",
-                    "/roadmap",
-                    "/approaches",
-                    "/api/v1/problems",
-                    "/metrics");
+    private static final List<String> PATHS = List.of(
+            "/today",
+            "/review",
+            "/progress",
+            "/problems",
+            "/practice",
+            "/search?q=two+sum",
+            "/problems/two-sum",
+            "/roadmap",
+            "/approaches",
+            "/api/v1/problems",
+            "/metrics");
 
     private Training() {}
 
     public static void main(String[] words) throws IOException, InterruptedException {
-        var nowhere =
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        var surroundings =
-                new Surroundings(
-                        Terminal.of(nowhere, nowhere, false, false, Map.of()),
-                        System.getenv(),
-                        Path.of(System.getProperty("user.home")),
-                        Path.of(System.getProperty("onsite.content", "content")),
-                        Optional.ofNullable(System.getProperty("onsite.snapshot")).map(Path::of),
-                        Clock.systemUTC(),
-                        Features.ALL);
+        var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        var surroundings = new Surroundings(
+                Terminal.of(nowhere, nowhere, false, false, Map.of()),
+                System.getenv(),
+                Path.of(System.getProperty("user.home")),
+                Path.of(System.getProperty("onsite.content", "content")),
+                Optional.ofNullable(System.getProperty("onsite.snapshot")).map(Path::of),
+                Clock.systemUTC(),
+                Features.ALL);
         SqliteLibrary.unpack();
         Program.run(surroundings, port -> 0, "problems");
         List<String> java = judge(surroundings, "Solution.java");
@@ -87,17 +84,15 @@ public final class Training {
 
     /// @return the words of a command line
     private static List<String> judge(Surroundings surroundings, String solution) {
-        Path file =
-                surroundings
-                        .content()
-                        .resolve("problems/two-sum/submissions/accepted")
-                        .resolve(solution);
+        Path file = surroundings
+                .content()
+                .resolve("problems/two-sum/submissions/accepted")
+                .resolve(solution);
         return List.of("judge", "--problem", "two-sum", file.toString());
     }
 
     /// Writes a cache for one command line, from a JVM with the same options as this one.
-    private static void train(String name, List<String> words)
-            throws IOException, InterruptedException {
+    private static void train(String name, List<String> words) throws IOException, InterruptedException {
         Path cache = Path.of(System.getProperty("onsite.caches"), name);
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -116,8 +111,7 @@ public final class Training {
 
     /// @param form empty to only read the page
     private static void visit(Server server, String path, String form) throws IOException {
-        if (URI.create(server.address() + path).toURL().openConnection()
-                instanceof HttpURLConnection connection) {
+        if (URI.create(server.address() + path).toURL().openConnection() instanceof HttpURLConnection connection) {
             connection.setRequestProperty("Accept", "text/html");
             connection.setRequestProperty("Authorization", server.token().authorization());
             if (!form.isEmpty()) {
@@ -126,9 +120,7 @@ public final class Training {
             }
             connection.getResponseCode();
             try (InputStream answer =
-                    connection.getErrorStream() != null
-                            ? connection.getErrorStream()
-                            : connection.getInputStream()) {
+                    connection.getErrorStream() != null ? connection.getErrorStream() : connection.getInputStream()) {
                 answer.readAllBytes();
             }
         }

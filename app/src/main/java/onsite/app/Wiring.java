@@ -70,70 +70,51 @@ record Wiring(
     Site site(Content content, PerPerson<PracticeHistory> practice) {
         Clock clock = surroundings.clock();
         var plans = new PerPerson<>(person -> new Planning(content, practice.of(person), clock));
-        var lists =
-                new PerPerson<>(person ->
-                        new TodaysList(
-                                store.journal(person),
-                                content.decks(),
-                                practice.of(person),
-                                plans.of(person)));
-        var next =
-                new PerPerson<>(person ->
-                        new Recommending(lists.of(person), practice.of(person), plans.of(person)));
+        var lists = new PerPerson<>(person ->
+                new TodaysList(store.journal(person), content.decks(), practice.of(person), plans.of(person)));
+        var next = new PerPerson<>(person -> new Recommending(lists.of(person), practice.of(person), plans.of(person)));
         var scores =
-                new PerPerson<>(person ->
-                        new RoundScores(
-                                store.journal(person), content.catalog(), Stage::ids, clock));
-        var readiness =
-                new PerPerson<>(person ->
-                        readiness(person, content, practice.of(person), scores.of(person)));
-        var sessions =
-                new PerPerson<>(person ->
-                        new Sessions(
-                                store.journal(person),
-                                scores.of(person),
-                                clock,
-                                random,
-                                readiness.of(person)::foreseen,
-                                live::changed));
-        var house =
-                new House(
-                        content,
-                        store,
-                        hosting::person,
-                        practice,
-                        person ->
-                                next.of(person)
-                                        .steps(
-                                                hosting.homework(
-                                                        store,
-                                                        person,
-                                                        practice.of(person).exercises())),
-                        person -> sessions.of(person).ownRooms(),
-                        new ExerciseSearch(),
-                        models,
-                        new Understanding(models),
-                        hosting.languageModel(),
-                        submissions,
-                        shared::toolchain,
-                        (problem, input) -> shared.judge().validate(problem, input),
-                        templates,
-                        clock,
-                        ZoneId.systemDefault(),
-                        random);
+                new PerPerson<>(person -> new RoundScores(store.journal(person), content.catalog(), Stage::ids, clock));
+        var readiness = new PerPerson<>(person -> readiness(person, content, practice.of(person), scores.of(person)));
+        var sessions = new PerPerson<>(person -> new Sessions(
+                store.journal(person),
+                scores.of(person),
+                clock,
+                random,
+                readiness.of(person)::foreseen,
+                live::changed));
+        var house = new House(
+                content,
+                store,
+                hosting::person,
+                practice,
+                person -> next.of(person)
+                        .steps(hosting.homework(
+                                store, person, practice.of(person).exercises())),
+                person -> sessions.of(person).ownRooms(),
+                new ExerciseSearch(),
+                models,
+                new Understanding(models),
+                hosting.languageModel(),
+                submissions,
+                shared::toolchain,
+                (problem, input) -> shared.judge().validate(problem, input),
+                templates,
+                clock,
+                ZoneId.systemDefault(),
+                random);
         var mocks = new Mocks(house, sessions, live, shared::canRun);
-        var pages =
-                new Pages(
-                        house,
-                        readiness,
-                        plans,
-                        lists,
-                        mocks,
-                        systems,
-                        shared,
-                        home.directory(),
-                        Hub.of(surroundings.environment()),
-                        hosting.assigned(house));
+        var pages = new Pages(
+                house,
+                readiness,
+                plans,
+                lists,
+                mocks,
+                systems,
+                shared,
+                home.directory(),
+                Hub.of(surroundings.environment()),
+                hosting.assigned(house));
         List<Routes> routes = new ArrayList<>(hosting.routes(house));
         routes.addAll(List.of(new Api(house, registry), pages, new LiveRoutes(mocks)));
         routes.add(new CommandRoutes(house, surroundings, home));
@@ -145,8 +126,7 @@ record Wiring(
         return new Site(routes, pages);
     }
 
-    private LoopReadiness readiness(
-            Person person, Content content, PracticeHistory practice, RoundScores scores) {
+    private LoopReadiness readiness(Person person, Content content, PracticeHistory practice, RoundScores scores) {
         return new LoopReadiness(
                 store.journal(person).entries(Kind.TARGET),
                 practice,

@@ -96,22 +96,20 @@ class AnotherKindTest {
         @Override
         public Shelf shelf(Content content, Journal journal) {
             Path file = content.root().resolve("toys/greeting.yaml");
-            Toy toy =
-                    new Binder((_, mistake) -> fail(mistake))
-                            .read(text(file), Toy.class)
-                            .orElseThrow();
-            var greeting =
-                    new Exercise(
-                            GREETING,
-                            toy.name(),
-                            toy.aliases(),
-                            Difficulty.MEDIUM,
-                            "Manners",
-                            List.of("politeness"),
-                            List.of(RoundType.CODING),
-                            Duration.ofMinutes(20),
-                            Optional.empty(),
-                            toy.statement());
+            Toy toy = new Binder((_, mistake) -> fail(mistake))
+                    .read(text(file), Toy.class)
+                    .orElseThrow();
+            var greeting = new Exercise(
+                    GREETING,
+                    toy.name(),
+                    toy.aliases(),
+                    Difficulty.MEDIUM,
+                    "Manners",
+                    List.of("politeness"),
+                    List.of(RoundType.CODING),
+                    Duration.ofMinutes(20),
+                    Optional.empty(),
+                    toy.statement());
             return new Shelf("toy", "Toys", () -> List.of(greeting));
         }
 
@@ -131,33 +129,26 @@ class AnotherKindTest {
         private static void show(House house, Context context) {
             Visit visit = house.visit(context);
             Exercise toy = visit.practice().exercises().named("toy", context.pathParam("slug"));
-            var code =
-                    EditorCode.of(
-                            Language.PYTHON,
-                            true,
-                            "# Be polite.",
-                            visit.journal()
-                                    .drafts()
-                                    .find(new Editor.OfExercise(GREETING, Language.PYTHON)));
-            var editor =
-                    new EditorView(
-                            GREETING,
-                            "/toy/greeting",
-                            visit.practice().now().isDone(GREETING),
-                            Markdown.render(toy.text()),
-                            Optional.empty(),
-                            new EditorView.Solution.Open(Html.escaped(HELLO)),
-                            EditorView.Code.of(
-                                    List.of(code), "python", new EditorView.Files.One(Map.of())),
-                            EditorView.Result.of(
-                                    house, visit, visit.journal().history().lastRun(GREETING)),
-                            List.of());
+            var code = EditorCode.of(
+                    Language.PYTHON,
+                    true,
+                    "# Be polite.",
+                    visit.journal().drafts().find(new Editor.OfExercise(GREETING, Language.PYTHON)));
+            var editor = new EditorView(
+                    GREETING,
+                    "/toy/greeting",
+                    visit.practice().now().isDone(GREETING),
+                    Markdown.render(toy.text()),
+                    Optional.empty(),
+                    new EditorView.Solution.Open(Html.escaped(HELLO)),
+                    EditorView.Code.of(List.of(code), "python", new EditorView.Files.One(Map.of())),
+                    EditorView.Result.of(house, visit, visit.journal().history().lastRun(GREETING)),
+                    List.of());
             EditorPage.show(house, visit, context, editor);
         }
 
         @Override
-        public Optional<Grader> grader(
-                ExerciseId exercise, Content content, SharedWorkshop judges) {
+        public Optional<Grader> grader(ExerciseId exercise, Content content, SharedWorkshop judges) {
             return Optional.<Grader>of(Toys::grade).filter(_ -> exercise.equals(GREETING));
         }
 
@@ -170,9 +161,7 @@ class AnotherKindTest {
                     submission.language(),
                     polite ? 1 : 0,
                     1,
-                    polite
-                            ? Optional.empty()
-                            : Optional.of(Failure.of("nobody said hello", Optional.of(1))),
+                    polite ? Optional.empty() : Optional.of(Failure.of("nobody said hello", Optional.of(1))),
                     List.of(),
                     List.of(),
                     Optional.empty(),
@@ -182,7 +171,9 @@ class AnotherKindTest {
         }
     }
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static SubmissionId interrupted;
     private static Surroundings surroundings;
     private static Server server;
@@ -202,25 +193,23 @@ class AnotherKindTest {
                 "name: Say hello\naliases: [good manners]\nstatement: Greet the interviewer.\n");
         interrupted = SubmissionId.next(Instant.now(), new Random(1));
         try (Store store = store()) {
-            var submission =
-                    new Submission(
-                            GREETING,
-                            Language.PYTHON,
-                            Submission.of(GREETING.slug(), Language.PYTHON, "print('hey')").files(),
-                            Optional.empty());
-            store.submissions()
-                    .accept(Person.LOCAL, interrupted, submission, new Scope.All(), Instant.now());
+            var submission = new Submission(
+                    GREETING,
+                    Language.PYTHON,
+                    Submission.of(GREETING.slug(), Language.PYTHON, "print('hey')")
+                            .files(),
+                    Optional.empty());
+            store.submissions().accept(Person.LOCAL, interrupted, submission, new Scope.All(), Instant.now());
         }
         Surroundings usual = ServerTest.surroundings(home, System.err);
-        surroundings =
-                new Surroundings(
-                        usual.terminal(),
-                        usual.environment(),
-                        usual.userHome(),
-                        content,
-                        Optional.empty(),
-                        usual.clock(),
-                        Stream.concat(Features.ALL.stream(), Stream.of(new Toys())).toList());
+        surroundings = new Surroundings(
+                usual.terminal(),
+                usual.environment(),
+                usual.userHome(),
+                content,
+                Optional.empty(),
+                usual.clock(),
+                Stream.concat(Features.ALL.stream(), Stream.of(new Toys())).toList());
         server = Server.start(surroundings, 0);
         api = new ApiClient(server.address());
     }
@@ -242,19 +231,17 @@ class AnotherKindTest {
                 .done()
                 .after(
                         0,
-                        added ->
-                                added.done()
-                                        .filter(each -> each.exercise().equals(GREETING))
-                                        .ifPresent(each -> done.put(added.cause(), each)));
+                        added -> added.done()
+                                .filter(each -> each.exercise().equals(GREETING))
+                                .ifPresent(each -> done.put(added.cause(), each)));
         return done.values();
     }
 
     @Test
     void oneRecordGivesItTheEditor() throws Exception {
-        String id =
-                json(api.post("/api/v1/submissions", body("toy:greeting", "python", HELLO)))
-                        .get("id")
-                        .textValue();
+        String id = json(api.post("/api/v1/submissions", body("toy:greeting", "python", HELLO)))
+                .get("id")
+                .textValue();
 
         assertThat(api.get("/toy/greeting").body())
                 .contains("workbench.js", "Greet the interviewer.", "# Be polite.", "Versions")
@@ -263,15 +250,13 @@ class AnotherKindTest {
 
     @Test
     void itsSubmissionsAreJudgedShownAndRemembered() throws Exception {
-        JsonNode verdict =
-                json(api.post("/api/v1/submissions", body("toy:greeting", "python", HELLO)));
+        JsonNode verdict = json(api.post("/api/v1/submissions", body("toy:greeting", "python", HELLO)));
 
         assertThat(verdict.get("verdict").textValue()).isEqualTo("AC");
         assertThat(verdict.get("problem").textValue()).isEqualTo("toy:greeting");
         String id = verdict.get("id").textValue();
         assertThat(api.get("/submissions").body()).contains("Say hello", "/submissions/" + id);
-        assertThat(api.get("/submissions/" + id).body())
-                .contains("Say hello", "Accepted", "/toy/greeting");
+        assertThat(api.get("/submissions/" + id).body()).contains("Say hello", "Accepted", "/toy/greeting");
         try (Store store = store()) {
             Collection<Done> done = greetings(store);
             assertThat(done).extracting(Done::cause).contains(id);
@@ -292,7 +277,8 @@ class AnotherKindTest {
     @Test
     void itIsPlannedAndCountsForReadiness() throws Exception {
         api.post("/api/v1/submissions", body("toy:greeting", "python", "print('hey')"));
-        String date = StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
+        String date =
+                StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
         api.form("/plan", Map.of("date", date, "hours", "2", "level", "senior"));
 
         assertThat(api.get("/today").body()).contains("Say hello", "/toy/greeting");
@@ -306,43 +292,31 @@ class AnotherKindTest {
         try (Store store = store()) {
             PracticeHistory practice = surroundings.practice(content, store.journal());
             var company = content.interview().companies().values().iterator().next();
-            MockLoop loop =
-                    LoopDraw.draw(
-                            new LoopRequest(company, Level.SENIOR, true, 1),
-                            List.of(practice.exercises().find(GREETING).orElseThrow()),
-                            List.of(),
-                            _ -> false);
+            MockLoop loop = LoopDraw.draw(
+                    new LoopRequest(company, Level.SENIOR, true, 1),
+                    List.of(practice.exercises().find(GREETING).orElseThrow()),
+                    List.of(),
+                    _ -> false);
             assertThat(loop.rounds())
                     .flatExtracting(LoopRound::exercises)
                     .extracting(RoundExercise::exercise)
                     .containsExactly(GREETING);
-            var sessions =
-                    new Sessions(
-                            store.journal(),
-                            new RoundScores(
-                                    store.journal(),
-                                    content.catalog(),
-                                    List::of,
-                                    surroundings.clock()),
-                            Clock.offset(surroundings.clock(), Duration.ofMinutes(-45)),
-                            new Random(2),
-                            _ -> OptionalDouble.empty(),
-                            _ -> {});
-            String session =
-                    "/interview/session/"
-                            + sessions.begin(
-                                    RoundPlan.of(
-                                            sessions.begin(loop, company.name()),
-                                            loop.rounds().getFirst()));
+            var sessions = new Sessions(
+                    store.journal(),
+                    new RoundScores(store.journal(), content.catalog(), List::of, surroundings.clock()),
+                    Clock.offset(surroundings.clock(), Duration.ofMinutes(-45)),
+                    new Random(2),
+                    _ -> OptionalDouble.empty(),
+                    _ -> {});
+            String session = "/interview/session/"
+                    + sessions.begin(RoundPlan.of(
+                            sessions.begin(loop, company.name()), loop.rounds().getFirst()));
 
-            assertThat(api.get(session).body())
-                    .contains("Greet the interviewer.", "Open Say hello", "/toy/greeting");
+            assertThat(api.get(session).body()).contains("Greet the interviewer.", "Open Say hello", "/toy/greeting");
             api.form(session + "/notes", Map.of("item", "0", "text", "hello"));
             api.form(session + "/end", Map.of());
             Map<String, String> grades =
-                    Objects.requireNonNull(content.interview().rubrics().get(RoundType.CODING))
-                            .criteria()
-                            .stream()
+                    Objects.requireNonNull(content.interview().rubrics().get(RoundType.CODING)).criteria().stream()
                             .collect(Collectors.toMap(each -> "grade." + each.id(), _ -> "yes"));
             api.form(session + "/predict", grades);
             api.form(session + "/grade", grades);
@@ -360,8 +334,7 @@ class AnotherKindTest {
         Path export = other.resolve("export.json");
 
         assertThat(run(other, "problems", "good", "manners")).contains("toy:greeting ");
-        assertThat(run(other, "plan", "--weeks", "8", "--hours", "2", "--json"))
-                .contains("\"toy:greeting\"");
+        assertThat(run(other, "plan", "--weeks", "8", "--hours", "2", "--json")).contains("\"toy:greeting\"");
         run(home, "export", export.toString());
         run(other, "import", export.toString());
         try (Store store = Store.open(other.resolve("onsite.db"))) {
@@ -373,25 +346,25 @@ class AnotherKindTest {
     private static String run(Path folder, String... words) {
         var out = new ByteArrayOutputStream();
         var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-        int exit =
-                Program.run(
-                        new Surroundings(
-                                Terminal.of(stream, System.err, false, false, Map.of()),
-                                Map.of("ONSITE_HOME", folder.toString()),
-                                folder,
-                                surroundings.content(),
-                                Optional.empty(),
-                                surroundings.clock(),
-                                surroundings.features()),
-                        port -> 1,
-                        words);
+        int exit = Program.run(
+                new Surroundings(
+                        Terminal.of(stream, System.err, false, false, Map.of()),
+                        Map.of("ONSITE_HOME", folder.toString()),
+                        folder,
+                        surroundings.content(),
+                        Optional.empty(),
+                        surroundings.clock(),
+                        surroundings.features()),
+                port -> 1,
+                words);
         assertThat(exit).isZero();
         return out.toString(StandardCharsets.UTF_8);
     }
 
     @Test
     void anInterruptedSubmissionIsJudgedAfterTheNextStart() throws Exception {
-        String events = api.get("/api/v1/submissions/" + interrupted + "/events").body();
+        String events =
+                api.get("/api/v1/submissions/" + interrupted + "/events").body();
 
         assertThat(events).contains("event: verdict", "nobody said hello");
     }

@@ -26,8 +26,7 @@ public record ApiClient(String address, Map<String, String> headers) {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     /// Right for `two-sum`, in Python.
-    public static final String SOLUTION =
-            """
+    public static final String SOLUTION = """
             class Solution:
                 def two_sum(self, nums, target):
                     seen = {}
@@ -60,24 +59,16 @@ public record ApiClient(String address, Map<String, String> headers) {
     }
 
     public HttpResponse<String> post(String path, String body) throws Exception {
-        return send(
-                to(path).POST(BodyPublishers.ofString(body))
-                        .header("Content-Type", "application/json"));
+        return send(to(path).POST(BodyPublishers.ofString(body)).header("Content-Type", "application/json"));
     }
 
     /// Sends what a browser sends for a form.
     public HttpResponse<String> form(String path, Map<String, String> fields) throws Exception {
-        String body =
-                fields.entrySet().stream()
-                        .map(field ->
-                                field.getKey()
-                                        + "="
-                                        + URLEncoder.encode(
-                                                field.getValue(), StandardCharsets.UTF_8))
-                        .collect(Collectors.joining("&"));
-        return send(
-                to(path).POST(BodyPublishers.ofString(body))
-                        .header("Content-Type", "application/x-www-form-urlencoded"));
+        String body = fields.entrySet().stream()
+                .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&"));
+        return send(to(path).POST(BodyPublishers.ofString(body))
+                .header("Content-Type", "application/x-www-form-urlencoded"));
     }
 
     /// The answer as its lines arrive.
@@ -97,11 +88,9 @@ public record ApiClient(String address, Map<String, String> headers) {
         return JSON.readTree(response.body());
     }
 
-    public static void assertProblem(HttpResponse<String> response, int status, String detail)
-            throws IOException {
+    public static void assertProblem(HttpResponse<String> response, int status, String detail) throws IOException {
         assertThat(response.statusCode()).isEqualTo(status);
-        assertThat(response.headers().firstValue("Content-Type").orElse(""))
-                .startsWith("application/problem+json");
+        assertThat(response.headers().firstValue("Content-Type").orElse("")).startsWith("application/problem+json");
         JsonNode problem = json(response);
         assertThat(problem.get("status").intValue()).isEqualTo(status);
         assertThat(problem.get("title").textValue()).isNotBlank();

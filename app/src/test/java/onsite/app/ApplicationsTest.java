@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// The board of applications over HTTP, and what other pages take from it.
 @Tag("slow")
 class ApplicationsTest {
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private final MovedClock clock = new MovedClock();
     private Server server;
@@ -73,10 +74,9 @@ class ApplicationsTest {
 
     /// The companies in a column.
     private List<String> column(String stage) throws Exception {
-        String column =
-                body("/applications")
-                        .replaceFirst("(?s).*<h3 id=\"stage-" + stage + "\">", "")
-                        .replaceFirst("(?s)</section>.*", "");
+        String column = body("/applications")
+                .replaceFirst("(?s).*<h3 id=\"stage-" + stage + "\">", "")
+                .replaceFirst("(?s)</section>.*", "");
         return Pattern.compile("<b>(.*?)</b>")
                 .matcher(column)
                 .results()
@@ -128,14 +128,13 @@ class ApplicationsTest {
         assertThat(body(stripe))
                 .containsPattern("name=\"on\"[^>]* value=\"2026-11-04\"")
                 .doesNotContain("November 6", "November 9");
-        assertThat(api.form(stripe + "/since", Map.of("on", "soon")).statusCode()).isEqualTo(422);
+        assertThat(api.form(stripe + "/since", Map.of("on", "soon")).statusCode())
+                .isEqualTo(422);
     }
 
     @Test
     void aNewApplicationWithAMistakeKeepsWhatWasTyped() throws Exception {
-        var response =
-                api.form(
-                        "/applications", Map.of("company", " ", "role", "SRE", "on", "2026-11-12"));
+        var response = api.form("/applications", Map.of("company", " ", "role", "SRE", "on", "2026-11-12"));
 
         assertThat(response.statusCode()).isEqualTo(422);
         assertThat(response.body())
@@ -151,13 +150,7 @@ class ApplicationsTest {
     void shortFormsExplainMistakesBelowTheirFields() throws Exception {
         String stripe = apply("Stripe");
         Map<String, String> fields =
-                Map.of(
-                        stripe + "/since",
-                        "on",
-                        stripe + "/write/status/signature",
-                        "name",
-                        "/day/wins",
-                        "text");
+                Map.of(stripe + "/since", "on", stripe + "/write/status/signature", "name", "/day/wins", "text");
         String tooLong = "x".repeat(501);
 
         for (var field : fields.entrySet()) {
@@ -192,9 +185,7 @@ class ApplicationsTest {
                 .doesNotContain("Stripe");
 
         clock.pass(Duration.ofDays(1));
-        assertThat(body("/day"))
-                .contains("id=\"morning\" open")
-                .doesNotContain("id=\"day-before\" open");
+        assertThat(body("/day")).contains("id=\"morning\" open").doesNotContain("id=\"day-before\" open");
 
         clock.pass(Duration.ofDays(1));
         assertThat(body("/day")).contains("Before your interview").doesNotContain("Meta");
@@ -204,9 +195,7 @@ class ApplicationsTest {
     void nobodyWhoSignedIsToldToApplyAgain() throws Exception {
         move(apply("Meta"), "signed");
 
-        assertThat(body("/applications"))
-                .contains("You signed with Meta")
-                .doesNotContain("Apply to another", "0 open");
+        assertThat(body("/applications")).contains("You signed with Meta").doesNotContain("Apply to another", "0 open");
     }
 
     @Test
@@ -216,11 +205,10 @@ class ApplicationsTest {
 
     @Test
     void formsOfOlderVersionsStillWork() throws Exception {
-        String added =
-                send("/process", Map.of("company", "Acme"))
-                        .headers()
-                        .firstValue("Location")
-                        .orElseThrow();
+        String added = send("/process", Map.of("company", "Acme"))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
         String acme = added.replaceFirst(".*changed=", "/process/");
 
         send(acme, Map.of("stage", "application", "outcome", "passed"));
@@ -238,8 +226,7 @@ class ApplicationsTest {
         move(meta, "rejected");
 
         assertThat(column("screen")).isEmpty();
-        assertThat(body("/applications"))
-                .contains("Ask for feedback today.", "Rejected after phone screen");
+        assertThat(body("/applications")).contains("Ask for feedback today.", "Rejected after phone screen");
         assertThat(body(meta)).contains("Ask Meta for feedback");
     }
 
@@ -247,15 +234,13 @@ class ApplicationsTest {
     void aMistakeIsExplainedNextToItsFieldAndNothingTypedIsLost() throws Exception {
         String stripe = apply("Stripe");
 
-        var response =
-                api.form(
-                        stripe,
-                        new HashMap<>(
-                                Map.of(
-                                        "company", "",
-                                        "notes", "Ask about on-call",
-                                        "next", "interview",
-                                        "time", "25:00")));
+        var response = api.form(
+                stripe,
+                new HashMap<>(Map.of(
+                        "company", "",
+                        "notes", "Ask about on-call",
+                        "next", "interview",
+                        "time", "25:00")));
 
         assertThat(response.statusCode()).isEqualTo(422);
         assertThat(response.body())
@@ -274,12 +259,10 @@ class ApplicationsTest {
         clock.setLocal("2026-11-09T12:05");
         send(acme, Map.of("company", "Acme", "contact", "Dana", "seen", seen));
 
-        HttpResponse<String> refused =
-                api.form(acme, Map.of("company", "Acme", "notes", "Ask about Go", "seen", seen));
+        HttpResponse<String> refused = api.form(acme, Map.of("company", "Acme", "notes", "Ask about Go", "seen", seen));
 
         assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(refused.body())
-                .contains("You changed this in another tab", "Ask about Go", "value=\"Dana\"");
+        assertThat(refused.body()).contains("You changed this in another tab", "Ask about Go", "value=\"Dana\"");
         assertThat(body(acme)).contains("value=\"Dana\"");
     }
 
@@ -336,9 +319,7 @@ class ApplicationsTest {
         send("/plan/interview", plan);
 
         assertThat(body("/plan"))
-                .contains(
-                        "Meta: 30 days until your interview",
-                        "This plan prepares you for your Meta onsite.");
+                .contains("Meta: 30 days until your interview", "This plan prepares you for your Meta onsite.");
         assertThat(body(meta)).contains("See your plan");
         assertThat(body("/today")).contains("href=\"/stories\"");
     }
@@ -352,8 +333,7 @@ class ApplicationsTest {
 
         send("/plan/interview", Map.of("application", harbor.replace("/applications/", "")));
 
-        assertThat(body("/plan"))
-                .contains("A typical company: 30 days", "for your Harbor Lights onsite.");
+        assertThat(body("/plan")).contains("A typical company: 30 days", "for your Harbor Lights onsite.");
     }
 
     @Test
@@ -384,8 +364,7 @@ class ApplicationsTest {
         for (int edit = 1; edit <= 3; edit++) {
             send("/plan", Map.of("date", in(10 + edit).toString(), "hours", "2"));
 
-            assertThat(body("/plan.ics"))
-                    .contains("UID:onsite-interview-" + in(11), "SEQUENCE:" + edit);
+            assertThat(body("/plan.ics")).contains("UID:onsite-interview-" + in(11), "SEQUENCE:" + edit);
         }
     }
 
@@ -449,13 +428,8 @@ class ApplicationsTest {
 
         assertThat(body("/applications"))
                 .containsSubsequence(
-                        "Tomorrow, 14:00",
-                        "Meta phone screen",
-                        "<b>Meta</b>",
-                        "Tomorrow, 14:00",
-                        "Fri, Nov 13, 09:30");
-        assertThat(body("/today"))
-                .containsSubsequence("Tomorrow, 14:00", "Fri, Nov 13, 09:30", "Check in with A");
+                        "Tomorrow, 14:00", "Meta phone screen", "<b>Meta</b>", "Tomorrow, 14:00", "Fri, Nov 13, 09:30");
+        assertThat(body("/today")).containsSubsequence("Tomorrow, 14:00", "Fri, Nov 13, 09:30", "Check in with A");
         assertThat(body("/plan")).contains("Tomorrow, 14:00");
         assertThat(body("/applications.ics").lines())
                 .filteredOn("TRANSP:OPAQUE"::equals)
@@ -467,25 +441,16 @@ class ApplicationsTest {
 
     @Test
     void unclearDatesAreAskedAboutAndNothingElseIsLost() throws Exception {
-        var added =
-                api.form("/applications", Map.of("company", "Acme", "role", "SRE", "on", "120326"));
+        var added = api.form("/applications", Map.of("company", "Acme", "role", "SRE", "on", "120326"));
         assertThat(added.statusCode()).isEqualTo(422);
         assertThat(added.body()).contains("value=\"Acme\"", "value=\"SRE\"", "value=\"120326\"");
 
         String acme = apply("Acme");
-        assertThat(
-                        api.form(
-                                        acme,
-                                        Map.of(
-                                                "company",
-                                                "Acme",
-                                                "next",
-                                                "interview",
-                                                "date",
-                                                "Nov 6"))
-                                .body())
+        assertThat(api.form(acme, Map.of("company", "Acme", "next", "interview", "date", "Nov 6"))
+                        .body())
                 .contains("name=\"date-means\"", "value=\"2026-11-06\"");
-        assertThat(api.form(acme, Map.of("company", "Acme", "what", "Call Dana")).body())
+        assertThat(api.form(acme, Map.of("company", "Acme", "what", "Call Dana"))
+                        .body())
                 .contains("Choose what happens", "Call Dana");
         send(acme, Map.of("company", "Acme", "notes", "Très long. ".repeat(8_000) + "The end"));
         assertThat(body(acme)).contains("The end</textarea>");
@@ -494,19 +459,13 @@ class ApplicationsTest {
     @Test
     void twoRolesAtOneCompanyCanBeToldApart() throws Exception {
         apply("Google");
-        send(
-                "/applications",
-                Map.of("company", "Google", "role", "Backend", "link", "example.com/jobs/1"));
+        send("/applications", Map.of("company", "Google", "role", "Backend", "link", "example.com/jobs/1"));
         clock.pass(Duration.ofDays(8));
 
-        assertThat(body("/today"))
-                .contains("Check in with Google (SRE)", "Check in with Google (Backend)");
+        assertThat(body("/today")).contains("Check in with Google (SRE)", "Check in with Google (Backend)");
         assertThat(body("/applications")).contains("<b>Google</b><span>SRE</span>");
-        assertThat(
-                        api.form(
-                                        "/applications",
-                                        Map.of("company", "X", "link", "javascript:alert(1)"))
-                                .statusCode())
+        assertThat(api.form("/applications", Map.of("company", "X", "link", "javascript:alert(1)"))
+                        .statusCode())
                 .isEqualTo(422);
     }
 
@@ -519,33 +478,27 @@ class ApplicationsTest {
 
         String calendar = body("/applications.ics");
 
-        assertThat(calendar.lines())
-                .allMatch(line -> line.getBytes(StandardCharsets.UTF_8).length <= 75);
-        assertThat(calendar.replace("\r\n ", ""))
-                .contains(company, "They want an answer today.", "TRANSP:TRANSPARENT");
+        assertThat(calendar.lines()).allMatch(line -> line.getBytes(StandardCharsets.UTF_8).length <= 75);
+        assertThat(calendar.replace("\r\n ", "")).contains(company, "They want an answer today.", "TRANSP:TRANSPARENT");
     }
 
     @Test
     void aPreviewAddsNothingAndOnlyWhatItShowedIsAdded() throws Exception {
         String table = "Company,Status\nAcme,Wishlist\n";
-        String preview =
-                api.form("/applications/import", Map.of("table", table, "preview", "1")).body();
+        String preview = api.form("/applications/import", Map.of("table", table, "preview", "1"))
+                .body();
         String seen = preview.replaceFirst("(?s).*name=\"add\" value=\"(\\w+)\".*", "$1");
 
-        assertThat(
-                        api.form(
-                                        "/applications/import",
-                                        Map.of("table", table + "Meta,Offer", "add", seen))
-                                .body())
+        assertThat(api.form("/applications/import", Map.of("table", table + "Meta,Offer", "add", seen))
+                        .body())
                 .contains("Nothing was added yet");
         assertThat(body("/applications")).doesNotContain("Acme");
 
-        assertThat(api.form("/applications/import", Map.of("table", table, "add", seen)).body())
+        assertThat(api.form("/applications/import", Map.of("table", table, "add", seen))
+                        .body())
                 .contains("Added 1 saved job.");
         assertThat(column("saved")).containsExactly("Acme");
-        assertThat(body("/applications"))
-                .contains("Apply to Acme")
-                .doesNotContain("1 open application");
+        assertThat(body("/applications")).contains("Apply to Acme").doesNotContain("1 open application");
     }
 
     @Test
@@ -556,8 +509,7 @@ class ApplicationsTest {
                     .contains("larger than 5 MB, the limit for a table");
         }
         assertThat(body("/import")).contains("up to 2 GB", "up to 10,000 cards");
-        assertThat(api.post("/import", "#separator:tab\nWhy?\tBecause.").body())
-                .contains("Added 1 card.");
+        assertThat(api.post("/import", "#separator:tab\nWhy?\tBecause.").body()).contains("Added 1 card.");
         assertThat(body("/cards")).contains("Why?");
     }
 
@@ -567,14 +519,14 @@ class ApplicationsTest {
         for (String download : List.of("/export.json", "/applications.ics")) {
             assertThat(body(download))
                     .contains("Acme")
-                    .doesNotContain(home.toString(), Path.of("").toAbsolutePath().toString());
+                    .doesNotContain(
+                            home.toString(), Path.of("").toAbsolutePath().toString());
         }
     }
 
     @Test
     void aPastedTableIsAddedOnceOrKeptWithItsMistakes() throws Exception {
-        String table =
-                "Company\tStatus\tDate applied\nAcme\tOn-site\tOct 5\nStripe\t\t11/03/2026\n";
+        String table = "Company\tStatus\tDate applied\nAcme\tOn-site\tOct 5\nStripe\t\t11/03/2026\n";
 
         var refused = api.form("/applications/import", Map.of("table", table));
         assertThat(refused.statusCode()).isEqualTo(422);
@@ -582,10 +534,8 @@ class ApplicationsTest {
         assertThat(column("onsite")).isEmpty();
 
         var fields = Map.of("table", table, "order", "mdy");
-        assertThat(api.form("/applications/import", fields).body())
-                .contains("Added 2 applications.");
-        assertThat(api.form("/applications/import", fields).body())
-                .contains("not changed: Acme, Stripe.");
+        assertThat(api.form("/applications/import", fields).body()).contains("Added 2 applications.");
+        assertThat(api.form("/applications/import", fields).body()).contains("not changed: Acme, Stripe.");
         assertThat(column("onsite")).containsExactly("Acme");
         assertThat(body("/applications")).contains("You applied on November 3.");
     }

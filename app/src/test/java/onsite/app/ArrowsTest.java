@@ -56,56 +56,52 @@ class ArrowsTest {
         "onsite.design.."
     };
 
-    private static final Set<String> SHARED =
-            Set.of(
-                    "anki",
-                    "command",
-                    "desk",
-                    "drawing",
-                    "editor",
-                    "models",
-                    "practice",
-                    "rounds",
-                    "store",
-                    "submissions",
-                    "terminal",
-                    "text",
-                    "web");
+    private static final Set<String> SHARED = Set.of(
+            "anki",
+            "command",
+            "desk",
+            "drawing",
+            "editor",
+            "models",
+            "practice",
+            "rounds",
+            "store",
+            "submissions",
+            "terminal",
+            "text",
+            "web");
 
-    private static final Set<String> EXCEPTIONS =
-            Set.of(
-                    "authoring uses coding",
-                    "codereview uses threads",
-                    "mock uses coding",
-                    "progress uses mock",
-                    "progress uses plan");
+    private static final Set<String> EXCEPTIONS = Set.of(
+            "authoring uses coding",
+            "codereview uses threads",
+            "mock uses coding",
+            "progress uses mock",
+            "progress uses plan");
 
-    private static final JavaClasses ALL =
-            new ClassFileImporter()
-                    .withImportOption(new ImportOption.DoNotIncludeTests())
-                    .importPackages("onsite");
+    private static final JavaClasses ALL = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("onsite");
 
     @Test
     void everyRoomIsLookedAt() {
-        for (String room :
-                new String[] {
-                    "onsite.exercise",
-                    "onsite.harness",
-                    "onsite.catalog",
-                    "onsite.workshop",
-                    "onsite.judge",
-                    "onsite.kattis",
-                    "onsite.coach",
-                    "onsite.career",
-                    "onsite.linearizability",
-                    "onsite.objects",
-                    "onsite.simulation",
-                    "onsite.explorer",
-                    "onsite.labs",
-                    "onsite.design",
-                    "onsite.systems",
-                    "onsite.app"
-                }) {
+        for (String room : new String[] {
+            "onsite.exercise",
+            "onsite.harness",
+            "onsite.catalog",
+            "onsite.workshop",
+            "onsite.judge",
+            "onsite.kattis",
+            "onsite.coach",
+            "onsite.career",
+            "onsite.linearizability",
+            "onsite.objects",
+            "onsite.simulation",
+            "onsite.explorer",
+            "onsite.labs",
+            "onsite.design",
+            "onsite.systems",
+            "onsite.app"
+        }) {
             assertThat(ALL.that(resideInAnyPackage(room + ".."))).as(room).isNotEmpty();
         }
     }
@@ -154,8 +150,7 @@ class ArrowsTest {
                 .resideInAPackage("onsite.catalog..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "onsite.workshop..", "onsite.judge..", "onsite.harness..", "onsite.tests..")
+                .resideInAnyPackage("onsite.workshop..", "onsite.judge..", "onsite.harness..", "onsite.tests..")
                 .check(ALL);
     }
 
@@ -228,8 +223,7 @@ class ArrowsTest {
                 .resideInAPackage("onsite.systems.blocks..")
                 .should()
                 .dependOnClassesThat(
-                        resideInAPackage("onsite.systems..")
-                                .and(not(resideInAPackage("onsite.systems.blocks.."))))
+                        resideInAPackage("onsite.systems..").and(not(resideInAPackage("onsite.systems.blocks.."))))
                 .check(ALL);
     }
 
@@ -318,32 +312,28 @@ class ArrowsTest {
         slices().assignedFrom(GRADERS).should().notDependOnEachOther().check(ALL);
     }
 
-    private static final SliceAssignment GRADERS =
-            new SliceAssignment() {
-                @Override
-                public SliceIdentifier getIdentifierOf(JavaClass type) {
-                    return Stream.of("judge", "kattis", "objects", "explorer", "labs")
-                            .filter(each ->
-                                    (type.getPackageName() + ".")
-                                            .startsWith("onsite." + each + "."))
-                            .map(SliceIdentifier::of)
-                            .findFirst()
-                            .orElseGet(SliceIdentifier::ignore);
-                }
+    private static final SliceAssignment GRADERS = new SliceAssignment() {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            return Stream.of("judge", "kattis", "objects", "explorer", "labs")
+                    .filter(each -> (type.getPackageName() + ".").startsWith("onsite." + each + "."))
+                    .map(SliceIdentifier::of)
+                    .findFirst()
+                    .orElseGet(SliceIdentifier::ignore);
+        }
 
-                @Override
-                public String getDescription() {
-                    return "graders";
-                }
-            };
+        @Override
+        public String getDescription() {
+            return "graders";
+        }
+    };
 
     /// Packages in the Kattis format are for `judge --package` and `content check` alone.
     @Test
     void onlyTwoCommandsKnowKattis() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(
-                        "onsite.kattis..", "onsite.app.coding..", "onsite.app.authoring..")
+                .resideOutsideOfPackages("onsite.kattis..", "onsite.app.coding..", "onsite.app.authoring..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("onsite.kattis..")
@@ -423,19 +413,15 @@ class ArrowsTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "onsite.workshop..",
-                        "onsite.judge..",
-                        "onsite.kattis..",
-                        "onsite.app.submissions..")
+                        "onsite.workshop..", "onsite.judge..", "onsite.kattis..", "onsite.app.submissions..")
                 .should()
                 .callMethod(Thread.class, "ofVirtual")
                 .orShould()
                 .callMethod(Thread.class, "startVirtualThread", Runnable.class)
                 .orShould()
                 .callMethod(Executors.class, "newVirtualThreadPerTaskExecutor")
-                .because(
-                        "reading from a process holds the carrier of a virtual thread, and a few"
-                                + " such reads would stop every other virtual thread")
+                .because("reading from a process holds the carrier of a virtual thread, and a few"
+                        + " such reads would stop every other virtual thread")
                 .check(ALL);
     }
 }

@@ -32,15 +32,11 @@ import onsite.listening.questions.TypedQuestion;
 record Asked(String exercise, String words, Map<Integer, Question> questions, Set<Integer> right) {
     /// For fitting weights, and for improving word lists and intents. A language model that didn't
     /// know the prepared questions wrote and labeled the stranger's.
-    static final List<String> SEEN =
-            List.of("asked.tsv", "asked-by-a-stranger.tsv", "mock/typed-questions.tsv");
+    static final List<String> SEEN = List.of("asked.tsv", "asked-by-a-stranger.tsv", "mock/typed-questions.tsv");
 
     /// Only for measuring.
     static final List<String> HELD_OUT =
-            List.of(
-                    "asked-held-out.tsv",
-                    "mock/typed-questions-held-out.tsv",
-                    "asked-in-voices.tsv");
+            List.of("asked-held-out.tsv", "mock/typed-questions-held-out.tsv", "asked-in-voices.tsv");
 
     /// Those that are about an exercise in this content.
     static List<Asked> read(Content content, List<String> files) {
@@ -67,45 +63,37 @@ record Asked(String exercise, String words, Map<Integer, Question> questions, Se
         }
         return Optional.ofNullable(designs.interviews().get(slug))
                 .map(design -> AskCommand.after(design, List.of()))
-                .map(now ->
-                        of(
-                                line,
-                                Understood.questions(now, true),
-                                now.interview().facts(now.level()).stream()
-                                        .map(Fact::id)
-                                        .toList()));
+                .map(now -> of(
+                        line,
+                        Understood.questions(now, true),
+                        now.interview().facts(now.level()).stream()
+                                .map(Fact::id)
+                                .toList()));
     }
 
     private static Asked of(String[] line, Map<Integer, Question> questions, List<String> facts) {
-        Set<Integer> right =
-                Stream.of(line[1].split("\\|"))
-                        .filter(answer -> !answer.equals("none"))
-                        .flatMap(answer -> numbers(answer, questions, facts))
-                        .collect(Collectors.toSet());
+        Set<Integer> right = Stream.of(line[1].split("\\|"))
+                .filter(answer -> !answer.equals("none"))
+                .flatMap(answer -> numbers(answer, questions, facts))
+                .collect(Collectors.toSet());
         if (right.isEmpty() != line[1].equals("none")) {
             throw new AssertionError(line[0] + " has no answer “" + line[1] + "”");
         }
         return new Asked(line[0], line[2], questions, right);
     }
 
-    private static Stream<Integer> numbers(
-            String answer, Map<Integer, Question> questions, List<String> facts) {
+    private static Stream<Integer> numbers(String answer, Map<Integer, Question> questions, List<String> facts) {
         if (answer.startsWith("says ")) {
             String words = answer.substring("says ".length());
             return questions.entrySet().stream()
                     .filter(each ->
-                            each.getValue()
-                                    .answer()
-                                    .replaceAll("[`*]", "")
-                                    .contains(words.replace("*", "")))
+                            each.getValue().answer().replaceAll("[`*]", "").contains(words.replace("*", "")))
                     .map(Map.Entry::getKey)
                     .filter(Quotes::isQuote);
         }
         return Stream.of(
                 answer.equals("constraints")
                         ? TypedQuestion.CONSTRAINTS
-                        : facts.contains(answer)
-                                ? facts.indexOf(answer)
-                                : Integer.parseInt(answer));
+                        : facts.contains(answer) ? facts.indexOf(answer) : Integer.parseInt(answer));
     }
 }

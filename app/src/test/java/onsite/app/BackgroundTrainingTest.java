@@ -11,14 +11,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class BackgroundTrainingTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void theTrainingPausesOnceForEachVerdict() throws Exception {
-        Path launcher =
-                Files.writeString(
-                        folder.resolve("onsite"),
-                        "read -r first; read -r second; echo \"$1 $first $second\" > \"$0.log\"\n");
+        Path launcher = Files.writeString(
+                folder.resolve("onsite"), "read -r first; read -r second; echo \"$1 $first $second\" > \"$0.log\"\n");
         var polls = new AtomicInteger();
 
         new BackgroundTraining(launcher.toString(), () -> polls.incrementAndGet() <= 3).run();

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(180)
 class BareCatalogTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -42,12 +43,11 @@ class BareCatalogTest {
     }
 
     private String get(Server server, String path) throws Exception {
-        HttpResponse<String> response =
-                client.send(
-                        HttpRequest.newBuilder(URI.create(server.address() + path))
-                                .header("Accept", "text/html")
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> response = client.send(
+                HttpRequest.newBuilder(URI.create(server.address() + path))
+                        .header("Accept", "text/html")
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(path).isLessThan(400);
         return response.body();
     }
@@ -62,8 +62,7 @@ class BareCatalogTest {
             assertThat(get(server, "/approaches")).contains("Nothing to compare");
             assertThat(get(server, "/today")).contains("All done");
             assertThat(get(server, "/review")).contains("There are no cards yet");
-            assertThat(get(server, "/progress"))
-                    .contains("Finish an exercise to see where you stand");
+            assertThat(get(server, "/progress")).contains("Finish an exercise to see where you stand");
             assertThat(get(server, "/questions")).contains("No exercises yet");
             assertThat(get(server, "/export.json")).contains("\"onsite-export\"");
             assertThat(get(server, "/applications")).contains("No applications yet");
@@ -71,11 +70,10 @@ class BareCatalogTest {
             assertThat(get(server, "/problems"))
                     .contains("No exercises yet")
                     .doesNotContain("Any company", "Random problem");
-            HttpResponse<Void> random =
-                    client.send(
-                            HttpRequest.newBuilder(URI.create(server.address() + "/random?q=x"))
-                                    .build(),
-                            HttpResponse.BodyHandlers.discarding());
+            HttpResponse<Void> random = client.send(
+                    HttpRequest.newBuilder(URI.create(server.address() + "/random?q=x"))
+                            .build(),
+                    HttpResponse.BodyHandlers.discarding());
             assertThat(random.statusCode()).isEqualTo(303);
             assertThat(random.headers().firstValue("Location")).hasValue("/problems?q=x");
             assertThat(random.headers().firstValue("Cache-Control")).hasValue("no-store");
@@ -92,9 +90,9 @@ class BareCatalogTest {
 
             var page = person.form("/systems/chat/start", Map.of());
             assertThat(page.statusCode()).isEqualTo(500);
-            assertThat(page.body())
-                    .contains("create the folder", "action=\"/systems/chat/start\"", "Try again");
-            assertThat(ApiClient.json(program.form("/systems/chat/start", Map.of())).toString())
+            assertThat(page.body()).contains("create the folder", "action=\"/systems/chat/start\"", "Try again");
+            assertThat(ApiClient.json(program.form("/systems/chat/start", Map.of()))
+                            .toString())
                     .contains("create the folder");
         }
     }

@@ -35,18 +35,17 @@ final class Belongings {
     private static final String ID = "[0-9a-z]{26}";
 
     /// What stands for a parameter that belongs to nobody.
-    private static final Map<String, String> COMMON =
-            Map.of(
-                    "{index}", "0",
-                    "{number}", "1",
-                    "{language}", "python",
-                    "{letter}", "status",
-                    "{pattern}", "lock",
-                    "{move}", "ask",
-                    "{kind}", "kata",
-                    "{category}", "arrays",
-                    "{topic}", "arrays",
-                    "{hash}/<path>", "old/page.js");
+    private static final Map<String, String> COMMON = Map.of(
+            "{index}", "0",
+            "{number}", "1",
+            "{language}", "python",
+            "{letter}", "status",
+            "{pattern}", "lock",
+            "{move}", "ask",
+            "{kind}", "kata",
+            "{category}", "arrays",
+            "{topic}", "arrays",
+            "{hash}/<path>", "old/page.js");
 
     /// @param start of the routes that lead to it
     /// @param id empty if it isn't the owner's
@@ -73,8 +72,7 @@ final class Belongings {
         String round = send("/together", Map.of("name", member.name(), "problem", "two-sum"));
         own("/together/{id}", round);
         own("/r/{id}", round.replace("/together/", "/r/"));
-        var seated =
-                group.nobody().form(round.replace("/together/", "/r/"), Map.of("name", "Friend"));
+        var seated = group.nobody().form(round.replace("/together/", "/r/"), Map.of("name", "Friend"));
         String cookie = seated.headers().firstValue("Set-Cookie").orElseThrow();
         guest = new ApiClient(group.address(), Map.of("Cookie", cookie.replaceFirst(";.*", "")));
         assertThat(owner.get("/today").statusCode()).isEqualTo(200);
@@ -86,11 +84,10 @@ final class Belongings {
 
     /// The most specific one, with the route's whole path as its address.
     Thing at(Route route) {
-        Thing thing =
-                things.stream()
-                        .filter(each -> route.path().startsWith(each.start()))
-                        .max(Comparator.comparingInt(each -> each.start().length()))
-                        .orElse(new Thing("", "", ""));
+        Thing thing = things.stream()
+                .filter(each -> route.path().startsWith(each.start()))
+                .max(Comparator.comparingInt(each -> each.start().length()))
+                .orElse(new Thing("", "", ""));
         String address = thing.address() + route.path().substring(thing.start().length());
         for (var common : COMMON.entrySet()) {
             address = address.replace(common.getKey(), common.getValue());
@@ -122,8 +119,7 @@ final class Belongings {
     }
 
     private void exercises() {
-        List.of("/problems", "/api/v1/problems", "/interview")
-                .forEach(start -> common(start + "/{slug}", "two-sum"));
+        List.of("/problems", "/api/v1/problems", "/interview").forEach(start -> common(start + "/{slug}", "two-sum"));
         Map.of(
                         "/assisted", "payouts",
                         "/design", "url-shortener",
@@ -148,33 +144,22 @@ final class Belongings {
         var judged = owner.post("/api/v1/submissions", ApiClient.body("two-sum", "python", source));
         String id = ApiClient.json(judged).path("id").asText();
         own(id, List.of("/submissions/{id}", "/api/v1/submissions/{id}"));
-        Judgement mistake =
-                group.store()
-                        .submissions()
-                        .find(new SubmissionId(id))
-                        .orElseThrow()
-                        .judgement()
-                        .orElseThrow();
-        for (String exercise :
-                List.of(
-                        "kata:hit-counter",
-                        "lab:unique-ids-stage-1",
-                        "object:parking-lot-stage-1",
-                        "squash:bank-import")) {
+        Judgement mistake = group.store()
+                .submissions()
+                .find(new SubmissionId(id))
+                .orElseThrow()
+                .judgement()
+                .orElseThrow();
+        for (String exercise : List.of(
+                "kata:hit-counter", "lab:unique-ids-stage-1", "object:parking-lot-stage-1", "squash:bank-import")) {
             SubmissionId next = nextId();
             var files = new TreeMap<>(Map.of("Solution.java", source));
-            var submission =
-                    new Submission(ExerciseId.of(exercise), Language.JAVA, files, Optional.empty());
-            group.store()
-                    .submissions()
-                    .accept(member.person(), next, submission, new Scope.All(), Instant.now());
+            var submission = new Submission(ExerciseId.of(exercise), Language.JAVA, files, Optional.empty());
+            group.store().submissions().accept(member.person(), next, submission, new Scope.All(), Instant.now());
             group.store().submissions().judged(next, mistake, Instant.now());
             own(
                     "/" + exercise.replaceFirst(":.*", "/{slug}/submissions/{id}"),
-                    "/"
-                            + exercise.replace(':', '/').replace("-stage-1", "")
-                            + "/submissions/"
-                            + next);
+                    "/" + exercise.replace(':', '/').replace("-stage-1", "") + "/submissions/" + next);
         }
     }
 
@@ -185,9 +170,7 @@ final class Belongings {
     private void interviews() throws Exception {
         String session = send("/interview/two-sum", Map.of());
         own("/interview/session/{id}", session);
-        send(
-                session + "/approach",
-                Map.of("item", "0", "text", PRIVATE, "time", "n", "space", "n"));
+        send(session + "/approach", Map.of("item", "0", "text", PRIVATE, "time", "n", "space", "n"));
         String loop = send("/mocks", Map.of("company", "startups", "level", "senior", "seed", "7"));
         own("/mocks/{id}", loop);
         own(idOn(loop, "/interviewer/"), List.of("/interviewer/{id}"));
@@ -204,17 +187,14 @@ final class Belongings {
         var begun = Map.of("type", "begin", "second", "0", "exercise", "capacity:third-server");
         var ended = Map.of("type", "end", "second", "0", "why", "broken", "text", PRIVATE);
         var journal = group.store().journal(member.person());
-        journal.talks(Kind.SHIFT)
-                .begin(new TalkLog.Talk(shift, List.of(new TalkLog.Said(begun, Instant.now()))));
+        journal.talks(Kind.SHIFT).begin(new TalkLog.Talk(shift, List.of(new TalkLog.Said(begun, Instant.now()))));
         journal.talks(Kind.SHIFT).say(shift, 1, new TalkLog.Said(ended, Instant.now()));
         own("/capacity/{slug}/{id}", "/capacity/third-server/" + shift);
     }
 
     private void jobSearch() throws Exception {
         send("/applications", Map.of("company", PRIVATE));
-        own(
-                idOn("/applications", "/applications/"),
-                List.of("/applications/{id}", "/process/{id}"));
+        own(idOn("/applications", "/applications/"), List.of("/applications/{id}", "/process/{id}"));
         send("/offers", Map.of("company", PRIVATE, "base", "180K"));
         own(idOn("/offers", "/offers/"), List.of("/offers/{id}"));
         send("/pay", Map.of("company", PRIVATE, "total", "250K"));
@@ -224,17 +204,12 @@ final class Belongings {
 
     private void notes() throws Exception {
         String story = idOn("/stories/new", "/stories/");
-        send(
-                "/stories/" + story,
-                Map.of("title", PRIVATE, "situation", PRIVATE, "answers", "ownership"));
+        send("/stories/" + story, Map.of("title", PRIVATE, "situation", PRIVATE, "answers", "ownership"));
         own(story, List.of("/stories/{id}", "/story/{slug}"));
         group.store()
                 .journal(member.person())
                 .transcripts()
-                .put(
-                        "story:" + story,
-                        Transcript.without(Instant.now(), Transcript.State.FAILED),
-                        Instant.now());
+                .put("story:" + story, Transcript.without(Instant.now(), Transcript.State.FAILED), Instant.now());
         own("/transcripts/{subject}", "/transcripts/story:" + story);
         own("/speaking/{subject}", "/speaking/story:" + story);
         String card = idOn("/cards", "/cards/");
@@ -268,7 +243,8 @@ final class Belongings {
         var tickets = group.store().tickets();
         Instant now = Instant.now();
         tickets.issue(Ticket.Kind.TOKEN, member.person(), PRIVATE, now);
-        long token = tickets.of(member.person(), Ticket.Kind.TOKEN, now).getFirst().n();
+        long token =
+                tickets.of(member.person(), Ticket.Kind.TOKEN, now).getFirst().n();
         own("/account/tokens/{n}", "/account/tokens/" + token);
         group.store().members().setPassword(member.person(), "owner@example.org", "");
         common("/people/{n}", String.valueOf(member.person().n()));
@@ -277,18 +253,8 @@ final class Belongings {
         common("/people/invitations/{n}", "0");
 
         ApiClient teacher = group.signedIn("Assigner", Role.TEACHER);
-        Map<String, String> fields =
-                Map.of(
-                        "title",
-                        "Week 1",
-                        "due",
-                        inAMonth(),
-                        "level",
-                        "senior",
-                        "hours",
-                        "2",
-                        "exercise",
-                        "problem:two-sum");
+        Map<String, String> fields = Map.of(
+                "title", "Week 1", "due", inAMonth(), "level", "senior", "hours", "2", "exercise", "problem:two-sum");
         for (String type : List.of("/teaching/plan", "/teaching/list")) {
             assertThat(teacher.form(type, fields).statusCode()).isEqualTo(303);
         }

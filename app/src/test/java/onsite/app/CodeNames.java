@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 /// Names that code of candidates and authors can use, one for each overload.
 final class CodeNames {
     /// Lists the members of a module's replacement, such as `threading.Lock.acquire(timeout)`.
-    private static final String PYTHON =
-            """
+    private static final String PYTHON = """
             import inspect, sys, types
             class Limits(types.ModuleType):  # generated for each run
                 __getattr__ = lambda self, name: 1
@@ -48,20 +47,15 @@ final class CodeNames {
 
     /// What other packages can use of a class.
     static NavigableSet<String> ofClass(Class<?> type) {
-        Stream<Member> members =
-                Stream.of(
-                                type.getDeclaredConstructors(),
-                                type.getDeclaredMethods(),
-                                type.getDeclaredFields())
-                        .flatMap(Arrays::stream);
-        Stream<String> names =
-                members.filter(member -> !member.isSynthetic())
-                        .filter(member -> isVisible(member.getModifiers()))
-                        .map(CodeNames::name);
-        Stream<String> types =
-                Arrays.stream(type.getDeclaredClasses())
-                        .filter(inner -> isVisible(inner.getModifiers()))
-                        .map(Class::getSimpleName);
+        Stream<Member> members = Stream.of(
+                        type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getDeclaredFields())
+                .flatMap(Arrays::stream);
+        Stream<String> names = members.filter(member -> !member.isSynthetic())
+                .filter(member -> isVisible(member.getModifiers()))
+                .map(CodeNames::name);
+        Stream<String> types = Arrays.stream(type.getDeclaredClasses())
+                .filter(inner -> isVisible(inner.getModifiers()))
+                .map(Class::getSimpleName);
         return Stream.concat(names, types)
                 .map(name -> type.getName() + " " + name)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -72,12 +66,11 @@ final class CodeNames {
     }
 
     private static String name(Member member) {
-        String types =
-                member instanceof Executable executable
-                        ? Stream.of(executable.getParameterTypes())
-                                .map(Class::getSimpleName)
-                                .collect(Collectors.joining(", ", "(", ")"))
-                        : "";
+        String types = member instanceof Executable executable
+                ? Stream.of(executable.getParameterTypes())
+                        .map(Class::getSimpleName)
+                        .collect(Collectors.joining(", ", "(", ")"))
+                : "";
         String result =
                 member instanceof Method method ? " " + method.getReturnType().getSimpleName() : "";
         String name = member instanceof Constructor<?> ? "new" : member.getName();
@@ -86,10 +79,9 @@ final class CodeNames {
 
     /// @param folder with the modules that replace those of Python
     static NavigableSet<String> ofPython(Path folder) throws IOException {
-        Process process =
-                new ProcessBuilder("python3", "-B", "-c", PYTHON, folder.toString())
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        Process process = new ProcessBuilder("python3", "-B", "-c", PYTHON, folder.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try (var lines = process.inputReader().lines()) {
             return lines.collect(Collectors.toCollection(TreeSet::new));
         }
@@ -124,18 +116,17 @@ final class CodeNames {
 
     /// Prints the names, for the records.
     public static void main(String[] words) throws Exception {
-        NavigableSet<String> names =
-                switch (words[0]) {
-                    case "python" -> ofPython(Path.of(words[1]));
-                    case "go" -> ofGo(Path.of(words[1]));
-                    default -> {
-                        NavigableSet<String> all = new TreeSet<>();
-                        for (String type : words) {
-                            all.addAll(ofClass(Class.forName(type)));
-                        }
-                        yield all;
-                    }
-                };
+        NavigableSet<String> names = switch (words[0]) {
+            case "python" -> ofPython(Path.of(words[1]));
+            case "go" -> ofGo(Path.of(words[1]));
+            default -> {
+                NavigableSet<String> all = new TreeSet<>();
+                for (String type : words) {
+                    all.addAll(ofClass(Class.forName(type)));
+                }
+                yield all;
+            }
+        };
         names.forEach(IO::println);
     }
 }

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(240)
 class CodingRoundTest {
-    private static final String RIGHT =
-            """
+    private static final String RIGHT = """
             class Solution:
                 def two_sum(self, nums, target):
                     seen = {}
@@ -32,7 +31,9 @@ class CodingRoundTest {
     private static final String WRONG =
             "class Solution:\n    def two_sum(self, nums, target):\n        return [0, 0]\n";
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
     private static ApiClient api;
 
@@ -66,10 +67,7 @@ class CodingRoundTest {
     }
 
     private static String explain(String round, String text, String time) throws Exception {
-        began(
-                api.form(
-                        round + "/approach",
-                        Map.of("item", "0", "text", text, "time", time, "space", "n")));
+        began(api.form(round + "/approach", Map.of("item", "0", "text", text, "time", time, "space", "n")));
         return latest(round);
     }
 
@@ -121,19 +119,17 @@ class CodingRoundTest {
         assertThat(latest(round)).contains("You expected [0, 1] for your test. Are you sure?");
         test(round, "nums = [4, 9, 1], target = 10", "[1, 2]"); // as the run showed
         send(round, "submit", WRONG);
-        assertThat(latest(round))
-                .contains("Walk me through your code with <code>nums &#61; [5,12,9,3]");
+        assertThat(latest(round)).contains("Walk me through your code with <code>nums &#61; [5,12,9,3]");
 
         assertThat(debrief(round, "strong-yes"))
                 .contains("0 of 20", "Your code isn't right yet.", "You guessed strong yes.")
                 .contains("Your test expected the wrong answer.", "aria-label=\"Yours\"");
 
-        Map<String, String> grades =
-                Map.of(
-                        "grade.communication", "strong-yes",
-                        "grade.problem-solving", "strong-yes",
-                        "grade.technical-competency", "strong-yes",
-                        "grade.testing", "strong-yes");
+        Map<String, String> grades = Map.of(
+                "grade.communication", "strong-yes",
+                "grade.problem-solving", "strong-yes",
+                "grade.technical-competency", "strong-yes",
+                "grade.testing", "strong-yes");
         began(api.form(round + "/grade", grades));
         assertThat(page(round)).contains(">0 of 20: Strong no<", "own grade: strong yes");
     }
@@ -170,8 +166,7 @@ class CodingRoundTest {
         assertThat(say(round, "Is the array sorted?")).contains("id=\"answer-1\"");
         send(round, "submit", RIGHT);
         assertThat(page(round)).contains("I still don't know how it works");
-        assertThat(say(round, "It keeps a map from value to index."))
-                .contains("walking me through");
+        assertThat(say(round, "It keeps a map from value to index.")).contains("walking me through");
         api.form(round + "/complexity", Map.of("item", "0", "time", "n", "space", "n"));
         assertThat(latest(round)).contains("One more question").doesNotContain("That's all");
         assertThat(say(round, "Two pointers if it's sorted?")).contains("That's all from me");
@@ -200,9 +195,8 @@ class CodingRoundTest {
 
     @Test
     void theNameOfATechniqueDoesNotMakeNonsenseAnApproach() throws Exception {
-        String cake =
-                "I will bake the prefix into a cake and then the suffix rides a bicycle to the"
-                        + " product of the moon, because left and right are tasty.";
+        String cake = "I will bake the prefix into a cake and then the suffix rides a bicycle to the"
+                + " product of the moon, because left and right are tasty.";
         String casual = "Basically I'm gonna chuck stuff in a hashmap, kinda like a lookup, yeah.";
 
         assertThat(explain(round(), cake, "n")).contains("You lost me");
@@ -217,22 +211,14 @@ class CodingRoundTest {
         assertThat(explain(round, plan, "log n")).contains("That's O(log n) per call. Can you");
         assertThat(say(round, "No, wait, it's O(1).")).contains("go ahead");
         assertThat(explain(round, plan, "1")).contains("go ahead");
-        assertThat(
-                        explain(
-                                round,
-                                "It's O(1) per call, as the problem asks, so O(n) for n calls.",
-                                "n"))
+        assertThat(explain(round, "It's O(1) per call, as the problem asks, so O(n) for n calls.", "n"))
                 .contains("go ahead");
         assertThat(debrief(round, "no")).contains("That takes O(1) per call");
     }
 
     @Test
     void anotherTryGetsAnotherProblemAndTheLoopSaysSo() throws Exception {
-        String loop =
-                began(
-                        api.form(
-                                "/mocks",
-                                Map.of("company", "google", "level", "senior", "seed", "7")));
+        String loop = began(api.form("/mocks", Map.of("company", "google", "level", "senior", "seed", "7")));
         String slug = "(?s).*id=\"coding\"[^>]*data-slug=\"([^\"]+)\".*";
         String first = began(api.form(loop + "/rounds/1", Map.of()));
         String problem = page(first).replaceAll(slug, "$1");
@@ -248,15 +234,13 @@ class CodingRoundTest {
 
     @Test
     void codeDoesNotDecideARoundThatIsMostlyStories() throws Exception {
-        String loop =
-                began(
-                        api.form(
-                                "/mocks",
-                                Map.of("company", "amazon", "level", "senior", "seed", "7")));
+        String loop = began(api.form("/mocks", Map.of("company", "amazon", "level", "senior", "seed", "7")));
         assertThat(page(loop)).contains("a friend has to interview you in Round 5 (Bar raiser)");
         for (int number = 1; number < 5; number++) {
             api.form(loop + "/rounds/" + number, Map.of());
-            var links = Pattern.compile("/interview/session/\\w+").matcher(page(loop)).results();
+            var links = Pattern.compile("/interview/session/\\w+")
+                    .matcher(page(loop))
+                    .results();
             began(api.form(links.toList().getLast().group() + "/end", Map.of()));
         }
         String round = began(api.form(loop + "/rounds/5", Map.of()));
@@ -264,8 +248,7 @@ class CodingRoundTest {
         api.form(round + "/notes", Map.of("item", "0", "text", "We shipped it late. ".repeat(5)));
         assertThat(latest(round)).contains("I have more questions");
 
-        assertThat(debrief(round, "yes"))
-                .contains(">Only the code was graded<", "no vote unless a friend grades it");
+        assertThat(debrief(round, "yes")).contains(">Only the code was graded<", "no vote unless a friend grades it");
 
         String link = page(loop).replaceAll("(?s).*(/interviewer/\\w+).*", "$1");
         Map<String, String> grades = new HashMap<>(Map.of("round", "5"));
@@ -284,8 +267,7 @@ class CodingRoundTest {
         Map<String, String> meta = Map.of("company", "meta", "level", "senior", "seed", "7");
         String round = began(api.form(began(api.form("/mocks", meta)) + "/rounds/1", Map.of()));
 
-        assertThat(page(round))
-                .contains("questions for you today", "Question 1 of", "Go to the next question");
+        assertThat(page(round)).contains("questions for you today", "Question 1 of", "Go to the next question");
     }
 
     @Test

@@ -24,15 +24,16 @@ class CrashTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Computes until it is stopped, so that it is certainly being judged when the server dies.
-    private static final String ENDLESS =
-            """
+    private static final String ENDLESS = """
             class Solution:
                 def two_sum(self, nums, target):
                     while True:
                         pass
             """;
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
+
     private final HttpClient client = HttpClient.newHttpClient();
 
     private JsonNode get(String address) throws Exception {
@@ -53,23 +54,18 @@ class CrashTest {
         ServerProcess first = ServerProcess.start(home, List.of());
         String id;
         try {
-            String body =
-                    JSON.createObjectNode()
-                            .put("problem", "two-sum")
-                            .put("language", "python")
-                            .put("source", ENDLESS)
-                            .toString();
-            var request =
-                    HttpRequest.newBuilder(
-                                    URI.create(first.address() + "/api/v1/submissions?wait=false"))
-                            .POST(BodyPublishers.ofString(body))
-                            .build();
-            id =
-                    JSON.readTree(client.send(request, BodyHandlers.ofString()).body())
-                            .get("id")
-                            .textValue();
-            try (Stream<String> events =
-                    events(first.address() + "/api/v1/submissions/" + id + "/events")) {
+            String body = JSON.createObjectNode()
+                    .put("problem", "two-sum")
+                    .put("language", "python")
+                    .put("source", ENDLESS)
+                    .toString();
+            var request = HttpRequest.newBuilder(URI.create(first.address() + "/api/v1/submissions?wait=false"))
+                    .POST(BodyPublishers.ofString(body))
+                    .build();
+            id = JSON.readTree(client.send(request, BodyHandlers.ofString()).body())
+                    .get("id")
+                    .textValue();
+            try (Stream<String> events = events(first.address() + "/api/v1/submissions/" + id + "/events")) {
                 assertThat(events.anyMatch("running"::equals)).isTrue();
             }
         } finally {

@@ -21,29 +21,28 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// System design interviews and the simulator, through their forms.
 class DesignPagesTest {
-    private static final String SOUND =
-            """
+    private static final String SOUND = """
             components:
               web: {kind: service, machines: 2, calls: [links]}
               links: {kind: database, machines: 2}
             """;
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
 
     private static Server server;
     private static ApiClient api;
 
     @BeforeAll
     static void start() throws Exception {
-        var surroundings =
-                new Surroundings(
-                        Terminal.of(System.out, System.err, false, false, Map.of()),
-                        Map.of("ONSITE_HOME", home.toString()),
-                        home,
-                        TestContent.FEW,
-                        Optional.empty(),
-                        Clock.systemUTC(),
-                        Features.ALL);
+        var surroundings = new Surroundings(
+                Terminal.of(System.out, System.err, false, false, Map.of()),
+                Map.of("ONSITE_HOME", home.toString()),
+                home,
+                TestContent.FEW,
+                Optional.empty(),
+                Clock.systemUTC(),
+                Features.ALL);
         server = Server.start(surroundings, 0);
         api = new ApiClient(server);
     }
@@ -87,20 +86,15 @@ class DesignPagesTest {
     @Test
     void whatWasMeasuredIsTheEvidenceOfAMockRoundAndARepairIsNot() throws Exception {
         String room = begin();
-        post(
-                room + "/estimate",
-                Map.of("id", "requests", "text", links(room) + " * 101 / 86400 * 2"));
+        post(room + "/estimate", Map.of("id", "requests", "text", links(room) + " * 101 / 86400 * 2"));
         post(room + "/estimate", Map.of("id", "codes", "text", links(room) + " * 365 * 5"));
         post(room + "/draw", Map.of("text", SOUND));
         assertThat(page(room)).contains("$2,150").doesNotContain("Not yet:");
         post(room + "/go", Map.of("step", "deep-dive"));
         assertThat(page(room)).contains("Question 1 of 6").doesNotContain("Run it");
-        for (var question :
-                Objects.requireNonNull(
-                                DesignInterviews.read(TestContent.FEW)
-                                        .interviews()
-                                        .get(new Slug("url-shortener")))
-                        .walkthrough()) {
+        for (var question : Objects.requireNonNull(
+                        DesignInterviews.read(TestContent.FEW).interviews().get(new Slug("url-shortener")))
+                .walkthrough()) {
             post(room + "/choose", Map.of("id", question.id(), "text", question.right()));
         }
         post(room + "/run", Map.of("errors", "0", "latency", "25"));
@@ -111,15 +105,13 @@ class DesignPagesTest {
 
         post(room + "/guess", Map.of("guess", "strong-yes"));
         assertThat(page("/mocks")).contains("11 of 20: No");
-        assertThat(page(room))
-                .contains("11 of 20: No", "You guessed strong yes.", "× 500 B × 1,825 =");
+        assertThat(page(room)).contains("11 of 20: No", "You guessed strong yes.", "× 500 B × 1,825 =");
         assertThat(page("/design/url-shortener")).contains("11 of 20");
         assertThat(page("/mocks")).contains("11 of 20: No");
 
         String repair = post(room + "/fix", Map.of("dive", "hot-link"));
         post(repair + "/end", Map.of());
-        assertThat(page(repair))
-                .contains("A repair isn't graded", "Your design survived every fault.");
+        assertThat(page(repair)).contains("A repair isn't graded", "Your design survived every fault.");
         assertThat(page("/mocks")).containsOnlyOnce(" of 20");
     }
 
@@ -142,9 +134,7 @@ class DesignPagesTest {
     @Test
     void aDesignWithAMistakeStaysOnTheBoard() throws Exception {
         String room = begin();
-        post(
-                room + "/estimate",
-                Map.of("id", "requests", "text", links(room) + " * 101 / 86400 * 2"));
+        post(room + "/estimate", Map.of("id", "requests", "text", links(room) + " * 101 / 86400 * 2"));
         post(room + "/estimate", Map.of("id", "codes", "text", links(room) + " * 365 * 5"));
         post(room + "/draw", Map.of("text", SOUND.replace("[links]", "[linsk]")));
         post(room + "/go", Map.of("step", "deep-dive"));
@@ -153,26 +143,17 @@ class DesignPagesTest {
 
     @Test
     void theSimulatorKeepsWhatWasTypedAndNamesItsMistake() throws Exception {
-        String page =
-                api.form(
-                                "/simulator",
-                                Map.of(
-                                        "do",
-                                        "run",
-                                        "text",
-                                        "load: {rate: 1000}\nentry: web\n" + SOUND))
-                        .body();
-        assertThat(RecordedVersion.readable(page))
-                .contains("Line 1: '1000' has no unit", "calls: [links]");
+        String page = api.form("/simulator", Map.of("do", "run", "text", "load: {rate: 1000}\nentry: web\n" + SOUND))
+                .body();
+        assertThat(RecordedVersion.readable(page)).contains("Line 1: '1000' has no unit", "calls: [links]");
     }
 
     @Test
     void everyExampleFitsOnTheSimulatorsPage() throws Exception {
-        var examples =
-                Pattern.compile("/simulator\\?example=[a-z-]+")
-                        .matcher(api.get("/simulator").body())
-                        .results()
-                        .toList();
+        var examples = Pattern.compile("/simulator\\?example=[a-z-]+")
+                .matcher(api.get("/simulator").body())
+                .results()
+                .toList();
         assertThat(examples).isNotEmpty();
         for (var example : examples) {
             assertThat(api.get(example.group()).body())

@@ -24,7 +24,8 @@ class DevelopmentTest {
     private static final String STYLESHEET = "<link rel=\"stylesheet\" href=\"([^\"]+)\">";
     private static final String PROBLEM = "id=\"next\">([^<]+?)\\s*</h2>";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
@@ -50,30 +51,21 @@ class DevelopmentTest {
         Path source = folder.resolve("source");
         Path content = folder.resolve("content");
         copy(Path.of("src/main/java/onsite/app"), source.resolve("templates"));
-        copy(
-                Path.of("src/main/resources/onsite/static"),
-                source.resolve("resources/onsite/static"));
+        copy(Path.of("src/main/resources/onsite/static"), source.resolve("resources/onsite/static"));
         copy(TestContent.FEW.resolve("problems/two-sum"), content.resolve("problems/two-sum"));
-        List<String> options =
-                List.of(
-                        "-Donsite.content=" + content,
-                        "-Donsite.templates=" + source.resolve("templates"),
-                        "-cp",
-                        source.resolve("resources")
-                                + File.pathSeparator
-                                + System.getProperty("java.class.path"));
+        List<String> options = List.of(
+                "-Donsite.content=" + content,
+                "-Donsite.templates=" + source.resolve("templates"),
+                "-cp",
+                source.resolve("resources") + File.pathSeparator + System.getProperty("java.class.path"));
         try (var server = ServerProcess.start(folder.resolve("home"), List.of(), options)) {
             var api = new ApiClient(server.address());
             String before = api.get("/problems").body();
             assertThat(found(TITLE, before)).isEqualTo("Coding · Onsite");
             assertThat(found(PROBLEM, before)).isEqualTo("Two Sum");
 
-            replace(
-                    source.resolve("templates/web/layout.jte"),
-                    "· Onsite</title>",
-                    "· Edited</title>");
-            Files.writeString(
-                    source.resolve("resources/onsite/static/onsite.css"), ".edited { color: red }");
+            replace(source.resolve("templates/web/layout.jte"), "· Onsite</title>", "· Edited</title>");
+            Files.writeString(source.resolve("resources/onsite/static/onsite.css"), ".edited { color: red }");
             replace(content.resolve("problems/two-sum/problem.yaml"), "Two Sum", "Edited Sum");
 
             String after = api.get("/problems").body();
@@ -81,8 +73,7 @@ class DevelopmentTest {
             assertThat(found(PROBLEM, after)).isEqualTo("Edited Sum");
             // A browser keeps the old stylesheet, so the new one needs another address.
             assertThat(found(STYLESHEET, after)).isNotEqualTo(found(STYLESHEET, before));
-            assertThat(api.get(found(STYLESHEET, after)).body())
-                    .isEqualTo(".edited { color: red }");
+            assertThat(api.get(found(STYLESHEET, after)).body()).isEqualTo(".edited { color: red }");
         }
     }
 
@@ -96,14 +87,12 @@ class DevelopmentTest {
     void withoutTheSourceTheLauncherSaysWhatIsMissing() throws Exception {
         Files.copy(Path.of("../onsite"), folder.resolve("onsite"));
         copy(Path.of("../scripts"), folder.resolve("scripts"));
-        Process launcher =
-                new ProcessBuilder("sh", folder.resolve("onsite").toString(), "dev")
-                        .redirectErrorStream(true)
-                        .start();
+        Process launcher = new ProcessBuilder("sh", folder.resolve("onsite").toString(), "dev")
+                .redirectErrorStream(true)
+                .start();
         assertThat(new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .isEqualTo(
-                        "onsite: ./onsite dev needs Onsite's source code: clone the repository and"
-                                + " run it there\n");
+                .isEqualTo("onsite: ./onsite dev needs Onsite's source code: clone the repository and"
+                        + " run it there\n");
         assertThat(launcher.waitFor()).isEqualTo(2);
     }
 }

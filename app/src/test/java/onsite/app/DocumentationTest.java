@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 class DocumentationTest {
     private static final Path ROOT = Path.of("..");
     private static final Pattern LINK = Pattern.compile("(?:\\]\\(|^\\[[^]]+]: )([^)#\\s]+)");
-    private static final Pattern TYPE =
-            Pattern.compile("\\[(?:onsite\\.[a-z.]+\\.)?([A-Z]\\w+)[]#]");
+    private static final Pattern TYPE = Pattern.compile("\\[(?:onsite\\.[a-z.]+\\.)?([A-Z]\\w+)[]#]");
     private static final Pattern FILE = Pattern.compile("`([\\w/.-]+\\.(?:java|jte|js|css|md))`");
     private static final Pattern MODULE = Pattern.compile("`((?:engine/)?[a-z]+)`");
 
@@ -31,42 +30,38 @@ class DocumentationTest {
     @BeforeAll
     static void listFiles() throws IOException {
         Set<String> generated = Set.of("target", ".git");
-        Files.walkFileTree(
-                ROOT,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path folder, BasicFileAttributes attributes) {
-                        return generated.contains(folder.getFileName().toString())
-                                ? FileVisitResult.SKIP_SUBTREE
-                                : FileVisitResult.CONTINUE;
-                    }
+        Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                return generated.contains(folder.getFileName().toString())
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
+            }
 
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        files.add(file);
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                files.add(file);
+                return FileVisitResult.CONTINUE;
+            }
+        });
     }
 
     @Test
     void everyLinkLeadsToAFile() throws IOException {
-        List<Path> documents =
-                files.stream()
-                        .filter(file -> file.getFileName().toString().endsWith(".md"))
-                        .filter(file ->
-                                file.endsWith("README.md")
-                                        || file.startsWith(ROOT.resolve("docs"))
-                                        || ROOT.equals(file.getParent()))
-                        .toList();
+        List<Path> documents = files.stream()
+                .filter(file -> file.getFileName().toString().endsWith(".md"))
+                .filter(file -> file.endsWith("README.md")
+                        || file.startsWith(ROOT.resolve("docs"))
+                        || ROOT.equals(file.getParent()))
+                .toList();
 
         assertThat(documents).hasSizeGreaterThan(30);
         for (Path document : documents) {
             assertThat(found(LINK, document))
                     .as("links in %s", document)
                     .filteredOn(link -> !link.contains("://"))
-                    .allSatisfy(link -> assertThat(document.resolveSibling(link)).exists());
+                    .allSatisfy(
+                            link -> assertThat(document.resolveSibling(link)).exists());
         }
     }
 
@@ -74,11 +69,10 @@ class DocumentationTest {
     @Test
     void packageDescriptionsNameOnlyWhatExists() throws IOException {
         Set<String> names =
-                files.stream()
-                        .map(file -> file.getFileName().toString())
-                        .collect(Collectors.toSet());
-        List<Path> descriptions =
-                files.stream().filter(file -> file.endsWith("package-info.java")).toList();
+                files.stream().map(file -> file.getFileName().toString()).collect(Collectors.toSet());
+        List<Path> descriptions = files.stream()
+                .filter(file -> file.endsWith("package-info.java"))
+                .toList();
 
         assertThat(descriptions).hasSizeGreaterThan(80);
         for (Path description : descriptions) {
@@ -87,8 +81,8 @@ class DocumentationTest {
                     .allSatisfy(type -> assertThat(names).contains(type + ".java"));
             assertThat(found(FILE, description))
                     .as("files in %s", description)
-                    .allSatisfy(file ->
-                            assertThat(names).contains(Path.of(file).getFileName().toString()));
+                    .allSatisfy(file -> assertThat(names)
+                            .contains(Path.of(file).getFileName().toString()));
         }
     }
 
@@ -97,12 +91,11 @@ class DocumentationTest {
         List<String> listed = found(MODULE, ROOT.resolve("ARCHITECTURE.md"));
 
         assertThat(listed)
-                .containsAll(
-                        files.stream()
-                                .filter(file -> file.endsWith("pom.xml"))
-                                .map(file -> ROOT.relativize(file.getParent()).toString())
-                                .filter(module -> module.matches("engine/[a-z]+"))
-                                .toList())
+                .containsAll(files.stream()
+                        .filter(file -> file.endsWith("pom.xml"))
+                        .map(file -> ROOT.relativize(file.getParent()).toString())
+                        .filter(module -> module.matches("engine/[a-z]+"))
+                        .toList())
                 .contains("store", "web", "practice", "submissions", "desk");
     }
 

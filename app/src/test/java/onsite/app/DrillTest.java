@@ -33,7 +33,8 @@ class DrillTest {
     private static final Map<String, String> CAUSE =
             Map.of("where", "orders", "what", "configuration-drift", "since", "unknown");
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private Server server;
     private ApiClient api;
@@ -84,25 +85,23 @@ class DrillTest {
     /// A shift in which Onsite was killed 20 seconds after the repair.
     private String killedShift() {
         var id = SubmissionId.next(Instant.now(), new java.util.Random(1));
-        List<Map<String, String>> entries =
-                List.of(
-                        Map.of("type", "begin", "exercise", "drill:every-other-customer"),
-                        Map.of("type", "ready", "clock", "36000"),
-                        Map.of("type", "seconds", "second", "40", "text", "buy=6/3/0;".repeat(40)),
-                        Map.of("type", "page", "second", "10", "text", "Checkouts fail."),
-                        Map.of("type", "action", "second", "40", "text", "set key of orders to 7"),
-                        Map.of("type", "done", "second", "40"),
-                        Map.of("type", "no-such-type", "second", "-4"),
-                        Map.of("type", "seconds", "second", "60", "text", "buy=6/0/0;".repeat(20)));
+        List<Map<String, String>> entries = List.of(
+                Map.of("type", "begin", "exercise", "drill:every-other-customer"),
+                Map.of("type", "ready", "clock", "36000"),
+                Map.of("type", "seconds", "second", "40", "text", "buy=6/3/0;".repeat(40)),
+                Map.of("type", "page", "second", "10", "text", "Checkouts fail."),
+                Map.of("type", "action", "second", "40", "text", "set key of orders to 7"),
+                Map.of("type", "done", "second", "40"),
+                Map.of("type", "no-such-type", "second", "-4"),
+                Map.of("type", "seconds", "second", "60", "text", "buy=6/0/0;".repeat(20)));
         try (Store store = Store.open(surroundings().home().database())) {
             store.journal(Person.LOCAL)
                     .talks(Kind.SHIFT)
-                    .begin(
-                            new TalkLog.Talk(
-                                    id,
-                                    entries.stream()
-                                            .map(fields -> new TalkLog.Said(fields, Instant.now()))
-                                            .toList()));
+                    .begin(new TalkLog.Talk(
+                            id,
+                            entries.stream()
+                                    .map(fields -> new TalkLog.Said(fields, Instant.now()))
+                                    .toList()));
         }
         return DRILL + "/" + id.text();
     }
@@ -110,11 +109,7 @@ class DrillTest {
     @Test
     void drillsAndCapacityExercisesAreListedAndFound() throws Exception {
         assertThat(page("/incidents"))
-                .contains(
-                        "On call",
-                        "Every other customer",
-                        "Capacity",
-                        "How small can the pool be?");
+                .contains("On call", "Every other customer", "Capacity", "How small can the pool be?");
         assertThat(page("/search?q=every+other+customer")).contains("Every other customer");
         assertThat(page("/capacity/smallest-pool")).contains("Capacity exercise", "Measure it");
         assertThat(page("/capacity/third-server")).contains("Predict").doesNotContain("Measure it");
@@ -154,14 +149,11 @@ class DrillTest {
     @Test
     void aConversationIsAMockRoundWhoseResultWaitsForAGuess() throws Exception {
         String room = post(post("/mocks/single", Map.of("type", "incident")), Map.of());
-        Signal decisive =
-                Drills.read(TestContent.FEW).drills().values().iterator().next().signals().stream()
-                        .filter(Signal::decides)
-                        .findFirst()
-                        .orElseThrow();
-        post(
-                room + "/talk/say",
-                Map.of("text", decisive.asks().getFirst().toLowerCase(Locale.ROOT)));
+        Signal decisive = Drills.read(TestContent.FEW).drills().values().iterator().next().signals().stream()
+                .filter(Signal::decides)
+                .findFirst()
+                .orElseThrow();
+        post(room + "/talk/say", Map.of("text", decisive.asks().getFirst().toLowerCase(Locale.ROOT)));
         post(room + "/talk/say", Map.of("text", "I'd take out orders 2."));
         post(room + "/talk/do", Map.of("words", "set key of orders to", "amount", "7"));
         post(room + "/talk/cause", CAUSE);
@@ -169,11 +161,7 @@ class DrillTest {
         assertThat(page(room)).contains("Would they hire you?").doesNotContain("of 20");
         post(room + "/talk/guess", Map.of("guess", "yes"));
         assertThat(page(room))
-                .contains(
-                        "of 20: Yes",
-                        "You removed the cause.",
-                        "take out orders-2",
-                        "You asked for 1 of");
+                .contains("of 20: Yes", "You removed the cause.", "take out orders-2", "You asked for 1 of");
         assertThat(page("/mocks")).contains("of 20");
     }
 
@@ -191,8 +179,7 @@ class DrillTest {
     void commandsSayWhatIsMissing() {
         Ran.assertRefused(run("drill", "status"), "No drill is running");
         Ran.assertRefused(run("drill", "stop"), "No drill is running");
-        Ran.assertRefused(
-                run("drill", "start", "every-other-custmer"), "did you mean every-other-customer?");
+        Ran.assertRefused(run("drill", "start", "every-other-custmer"), "did you mean every-other-customer?");
     }
 
     @Test
@@ -207,18 +194,15 @@ class DrillTest {
         assertThat(run("drill", "do", "run SELECT 6 * 7").out()).contains("42");
         assertThat(run("drill", "pin", "settings of orders-2").out()).contains("Pinned");
         assertThat(run("drill", "do", "take", "out", "orders-1").out()).contains("orders-1");
-        assertThat(run("drill", "status", "--json").out())
-                .contains("\"action\":\"take out orders-1\"");
+        assertThat(run("drill", "status", "--json").out()).contains("\"action\":\"take out orders-1\"");
 
         server.close();
-        assertThat(
-                        ProcessHandle.current()
-                                .descendants()
-                                .filter(process ->
-                                        process.info()
-                                                .commandLine()
-                                                .orElse("")
-                                                .contains(home.resolve("shops").toString())))
+        assertThat(ProcessHandle.current()
+                        .descendants()
+                        .filter(process -> process.info()
+                                .commandLine()
+                                .orElse("")
+                                .contains(home.resolve("shops").toString())))
                 .isEmpty();
         start();
         Ran.assertRefused(run("drill", "status"), "No drill is running");

@@ -46,23 +46,24 @@ class EndToEndTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path CONTENT = TestContent.ALL;
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
     private static ApiClient api;
     private static SharedWorkshop workshop;
 
     @BeforeAll
     static void start() {
-        var surroundings =
-                new Surroundings(
-                        Terminal.of(System.out, System.err, false, false, Map.of()),
-                        // Only our own code runs, so this also works where there's no sandbox.
-                        Map.of("ONSITE_HOME", home.toString(), "ONSITE_WITHOUT_SANDBOX", "yes"),
-                        home,
-                        CONTENT,
-                        Optional.of(TestContent.snapshot()),
-                        Clock.systemUTC(),
-                        Features.ALL);
+        var surroundings = new Surroundings(
+                Terminal.of(System.out, System.err, false, false, Map.of()),
+                // Only our own code runs, so this also works where there's no sandbox.
+                Map.of("ONSITE_HOME", home.toString(), "ONSITE_WITHOUT_SANDBOX", "yes"),
+                home,
+                CONTENT,
+                Optional.of(TestContent.snapshot()),
+                Clock.systemUTC(),
+                Features.ALL);
         server = Server.start(surroundings, 0);
         api = new ApiClient(server);
         workshop = surroundings.workshopForOneIn(Language.PYTHON);
@@ -79,17 +80,16 @@ class EndToEndTest {
     }
 
     /// @param code the text of one file, or several files by their names
-    private static void assertVerdict(
-            String verdict, String exercise, Language language, Object code) throws Exception {
+    private static void assertVerdict(String verdict, String exercise, Language language, Object code)
+            throws Exception {
         assumeTrue(workshop.toolchain(language).isPresent(), language.label() + " isn't installed");
         String field = code instanceof String ? "source" : "files";
         JsonNode judged =
-                post(
-                        "/api/v1/submissions",
-                        Map.of("problem", exercise, "language", language.id(), field, code));
+                post("/api/v1/submissions", Map.of("problem", exercise, "language", language.id(), field, code));
 
         assertThat(judged.path("verdict").asText()).as("%s", judged).isEqualTo(verdict);
-        JsonNode stored = json(api.get("/api/v1/submissions/" + judged.path("id").asText()));
+        JsonNode stored =
+                json(api.get("/api/v1/submissions/" + judged.path("id").asText()));
         assertThat(stored.path("verdict").asText()).isEqualTo(verdict);
     }
 
@@ -103,15 +103,11 @@ class EndToEndTest {
     @EnumSource
     void aCodingProblemIsJudged(Language language) throws Exception {
         String right = read("problems/two-sum/submissions/accepted/" + language.fileName());
-        String wrong =
-                switch (language) {
-                    case JAVA ->
-                            "class Solution { int[] twoSum(int[] a, int t) { return new int[] {0, 1}; } }";
-                    case PYTHON ->
-                            "class Solution:\n    def two_sum(self, a, t):\n        return [0, 1]\n";
-                    case GO ->
-                            "package solution\nfunc twoSum(a []int, t int) []int { return []int{0, 1} }";
-                };
+        String wrong = switch (language) {
+            case JAVA -> "class Solution { int[] twoSum(int[] a, int t) { return new int[] {0, 1}; } }";
+            case PYTHON -> "class Solution:\n    def two_sum(self, a, t):\n        return [0, 1]\n";
+            case GO -> "package solution\nfunc twoSum(a []int, t int) []int { return []int{0, 1} }";
+        };
 
         assertVerdict("WA", "two-sum", language, wrong);
         assertVerdict("AC", "two-sum", language, right);
@@ -132,29 +128,22 @@ class EndToEndTest {
         String folder = "threads/hit-counter/" + (language == Language.JAVA ? "" : language.id());
         String extension = "." + language.extension();
 
-        assertVerdict(
-                "WA", "kata:hit-counter", language, read(folder + "/broken/no-lock" + extension));
-        assertVerdict(
-                "AC",
-                "kata:hit-counter",
-                language,
-                read(folder + "/correct/reference" + extension));
+        assertVerdict("WA", "kata:hit-counter", language, read(folder + "/broken/no-lock" + extension));
+        assertVerdict("AC", "kata:hit-counter", language, read(folder + "/correct/reference" + extension));
     }
 
     @ParameterizedTest
     @EnumSource
     void anObjectDesignIsJudged(Language language) throws Exception {
-        DesignStage stage =
-                Objects.requireNonNull(
-                                ObjectDesigns.read(CONTENT).designs().get(new Slug("parking-lot")))
-                        .in(language)
-                        .orElseThrow()
-                        .stages()
-                        .getFirst();
-        Map<String, String> wrong =
-                stage.translation()
-                        .map(DesignStage.Translation::starter)
-                        .orElseGet(() -> stage.wrong().getFirst().files());
+        DesignStage stage = Objects.requireNonNull(
+                        ObjectDesigns.read(CONTENT).designs().get(new Slug("parking-lot")))
+                .in(language)
+                .orElseThrow()
+                .stages()
+                .getFirst();
+        Map<String, String> wrong = stage.translation()
+                .map(DesignStage.Translation::starter)
+                .orElseGet(() -> stage.wrong().getFirst().files());
 
         String failure = stage.translation().isPresent() ? "RTE" : "WA"; // starters throw
         assertVerdict(failure, "object:parking-lot-stage-1", language, wrong);
@@ -164,10 +153,7 @@ class EndToEndTest {
     @ParameterizedTest
     @EnumSource
     void aLabIsJudged(Language language) throws Exception {
-        String file =
-                language == Language.JAVA
-                        ? "IdGenerator.java"
-                        : "id_generator." + language.extension();
+        String file = language == Language.JAVA ? "IdGenerator.java" : "id_generator." + language.extension();
         String stage = "lab:unique-ids-stage-1";
 
         assertVerdict("WA", stage, language, read("labs/unique-ids/starter/" + file));
@@ -177,13 +163,14 @@ class EndToEndTest {
     @ParameterizedTest
     @EnumSource
     void aBugSquashIsJudged(Language language) throws Exception {
-        Squash squash =
-                Squashes.read(CONTENT).all().stream()
-                        .filter(each -> each.about().language() == language)
-                        .findFirst()
-                        .orElseThrow();
-        Squash.Repair repair =
-                squash.repairs().stream().filter(Squash.Repair::right).findFirst().orElseThrow();
+        Squash squash = Squashes.read(CONTENT).all().stream()
+                .filter(each -> each.about().language() == language)
+                .findFirst()
+                .orElseThrow();
+        Squash.Repair repair = squash.repairs().stream()
+                .filter(Squash.Repair::right)
+                .findFirst()
+                .orElseThrow();
 
         assertVerdict("WA", squash.id().text(), language, squash.program().files());
         assertVerdict("AC", squash.id().text(), language, repair.program().files());
@@ -198,11 +185,10 @@ class EndToEndTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "JAVA")
     void anAssistedRoundIsJudged(Language language) throws Exception {
-        Assisted round =
-                AssistedFiles.read(CONTENT).all().stream()
-                        .filter(each -> each.about().language() == language)
-                        .findFirst()
-                        .orElseThrow();
+        Assisted round = AssistedFiles.read(CONTENT).all().stream()
+                .filter(each -> each.about().language() == language)
+                .findFirst()
+                .orElseThrow();
 
         assertVerdict("WA", round.id().text(), language, round.program());
         assertVerdict("AC", round.id().text(), language, round.solved(round.stages()));
@@ -210,8 +196,7 @@ class EndToEndTest {
 
     @Test
     void aSystemDesignIsSimulatedAndGraded() throws Exception {
-        String sound =
-                """
+        String sound = """
                 components:
                   web: {kind: service, machines: 2, calls: [links]}
                   links: {kind: database, machines: 2}
@@ -229,9 +214,8 @@ class EndToEndTest {
         form(room + "/estimate", Map.of("id", "codes", "text", links + " * 365 * 5"));
         form(room + "/draw", Map.of("text", drawing));
         form(room + "/go", Map.of("step", "deep-dive"));
-        DesignInterview interview =
-                Objects.requireNonNull(
-                        DesignInterviews.read(CONTENT).interviews().get(new Slug("url-shortener")));
+        DesignInterview interview = Objects.requireNonNull(
+                DesignInterviews.read(CONTENT).interviews().get(new Slug("url-shortener")));
         for (var question : interview.walkthrough()) {
             form(room + "/choose", Map.of("id", question.id(), "text", question.right()));
         }
@@ -264,16 +248,8 @@ class EndToEndTest {
         post("/api/v1/drill/do", Map.of("action", "set key of orders to 7"));
         awaitCheckouts(false);
         post("/api/v1/drill/stop", Map.of());
-        JsonNode debrief =
-                post(
-                        "/api/v1/drill/stop",
-                        Map.of(
-                                "where",
-                                "orders",
-                                "what",
-                                "configuration-drift",
-                                "since",
-                                "unknown"));
+        JsonNode debrief = post(
+                "/api/v1/drill/stop", Map.of("where", "orders", "what", "configuration-drift", "since", "unknown"));
 
         assertThat(debrief.path("headline").asText()).startsWith("You fixed it");
     }
@@ -281,8 +257,7 @@ class EndToEndTest {
     /// Waits until the pager has rung, and checkouts fail or don't.
     private static void awaitCheckouts(boolean failing) throws Exception {
         JsonNode status = json(api.get("/api/v1/drill"));
-        while (status.path("page").isNull()
-                || status.at("/failing/buy").asDouble() > 0 != failing) {
+        while (status.path("page").isNull() || status.at("/failing/buy").asDouble() > 0 != failing) {
             Thread.sleep(200);
             status = json(api.get("/api/v1/drill"));
         }

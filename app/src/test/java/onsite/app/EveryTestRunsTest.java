@@ -27,9 +27,8 @@ class EveryTestRunsTest {
     @Test
     void everyTestClassBelongsToAPart() throws IOException {
         assertThat(strays(Path.of("..").toRealPath()))
-                .as(
-                        "No part of ./check runs these classes. A test class has to be in a module of"
-                                + " pom.xml, and either be named like its file, …Test.java, or be @Nested")
+                .as("No part of ./check runs these classes. A test class has to be in a module of"
+                        + " pom.xml, and either be named like its file, …Test.java, or be @Nested")
                 .isEmpty();
     }
 
@@ -40,9 +39,7 @@ class EveryTestRunsTest {
         Path unlisted = Files.createDirectories(root.resolve("unlisted/src/test/java"));
         Files.writeString(unlisted.resolve("ATest.java"), "class ATest { @Test void a() {} }");
         Files.writeString(listed.resolve("Checks.java"), "class Checks { @Test void a() {} }");
-        Files.writeString(
-                listed.resolve("BTest.java"),
-                """
+        Files.writeString(listed.resolve("BTest.java"), """
                 class BTest {
                     @Test void a() {}
                     @Nested class Found { @Test void a() {} }
@@ -58,12 +55,11 @@ class EveryTestRunsTest {
     }
 
     private static List<String> strays(Path root) throws IOException {
-        List<String> folders =
-                Pattern.compile("<module>(.*)</module>")
-                        .matcher(Files.readString(root.resolve("pom.xml")))
-                        .results()
-                        .map(module -> module.group(1) + "/src/test/java")
-                        .toList();
+        List<String> folders = Pattern.compile("<module>(.*)</module>")
+                .matcher(Files.readString(root.resolve("pom.xml")))
+                .results()
+                .map(module -> module.group(1) + "/src/test/java")
+                .toList();
         var compiler = ToolProvider.getSystemJavaCompiler();
         List<String> strays = new ArrayList<>();
         try (var files = compiler.getStandardFileManager(null, null, null)) {
@@ -71,9 +67,8 @@ class EveryTestRunsTest {
             var task = (JavacTask) compiler.getTask(null, files, null, null, null, sources);
             for (CompilationUnitTree unit : task.parse()) {
                 Path file = root.relativize(files.asPath(unit.getSourceFile()));
-                boolean found =
-                        file.toString().endsWith("Test.java")
-                                && folders.stream().anyMatch(file::startsWith);
+                boolean found = file.toString().endsWith("Test.java")
+                        && folders.stream().anyMatch(file::startsWith);
                 for (Tree tree : unit.getTypeDecls()) {
                     if (tree instanceof ClassTree type) {
                         boolean runs = found && file.endsWith(type.getSimpleName() + ".java");
@@ -112,9 +107,7 @@ class EveryTestRunsTest {
                 if (child.toString().matches(".*/src/test/.*\\.java")) {
                     sources.add(child);
                 } else if (Files.isDirectory(child)
-                        && !child.getFileName()
-                                .toString()
-                                .matches("\\..*|target|content|main|resources|recorded")) {
+                        && !child.getFileName().toString().matches("\\..*|target|content|main|resources|recorded")) {
                     sources.addAll(testSources(child));
                 }
             }

@@ -34,10 +34,7 @@ final class Fitting {
             Tally words = new Tally();
             for (Example each : examples(understanding, List.of(file))) {
                 Asked asked = each.asked();
-                both.add(
-                        asked,
-                        Decision.of(
-                                asked.words(), asked.questions(), weights.chances(each.clues())));
+                both.add(asked, Decision.of(asked.words(), asked.questions(), weights.chances(each.clues())));
                 words.add(asked, TypedQuestion.meant(asked.words(), asked.questions()));
             }
             System.out.printf("# %s%n#   words: %s%n#   both:  %s%n", file, words, both);
@@ -46,12 +43,9 @@ final class Fitting {
 
     private static List<Example> examples(Understanding understanding, List<String> files) {
         return Asked.read(TestContent.all(), files).stream()
-                .map(asked ->
-                        new Example(
-                                asked,
-                                understanding
-                                        .clues(asked.words(), asked.questions())
-                                        .orElse(Map.of())))
+                .map(asked -> new Example(
+                        asked,
+                        understanding.clues(asked.words(), asked.questions()).orElse(Map.of())))
                 .toList();
     }
 
@@ -65,8 +59,7 @@ final class Fitting {
             examples.forEach(example -> addSlope(now, example, slope));
             weights.forEach((clue, weight) -> slope.merge(clue, -SHRINKING * weight, Double::sum));
             speed.replaceAll((_, each) -> 0.97 * each);
-            slope.forEach(
-                    (clue, each) -> speed.merge(clue, 0.3 * each / examples.size(), Double::sum));
+            slope.forEach((clue, each) -> speed.merge(clue, 0.3 * each / examples.size(), Double::sum));
             speed.forEach((clue, each) -> weights.merge(clue, each, Double::sum));
         }
         return new Weights(weights);
@@ -74,15 +67,13 @@ final class Fitting {
 
     private static void addSlope(Weights weights, Example example, Map<Clue, Double> slope) {
         Map<Integer, Double> chances = weights.chances(example.clues());
-        double right =
-                example.asked().right().stream()
-                        .mapToDouble(number -> chances.getOrDefault(number, 0.0))
-                        .sum();
+        double right = example.asked().right().stream()
+                .mapToDouble(number -> chances.getOrDefault(number, 0.0))
+                .sum();
         chances.forEach((number, chance) -> {
             double wanted = example.asked().right().contains(number) ? chance / right : 0;
             Objects.requireNonNull(example.clues().get(number))
-                    .forEach((clue, size) ->
-                            slope.merge(clue, (wanted - chance) * size, Double::sum));
+                    .forEach((clue, size) -> slope.merge(clue, (wanted - chance) * size, Double::sum));
         });
     }
 }

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// server on this machine in place of Temurin's.
 @Timeout(60)
 class FreshMachineTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private HttpServer temurin;
     private byte[] archive;
     private String checksum;
@@ -34,25 +36,21 @@ class FreshMachineTest {
         program(jdk.resolve("bin/java"), "exit 0");
         program(jdk.resolve("bin/javac"), "exit 0");
         Path packed = folder.resolve("jdk.tar.gz");
-        var tar =
-                new ProcessBuilder("tar", "-czf", packed.toString(), "-C", folder + "/packed", ".")
-                        .inheritIO()
-                        .start();
+        var tar = new ProcessBuilder("tar", "-czf", packed.toString(), "-C", folder + "/packed", ".")
+                .inheritIO()
+                .start();
         assertThat(tar.waitFor()).isZero();
         archive = Files.readAllBytes(packed);
         checksum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(archive));
         temurin = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        temurin.createContext(
-                "/",
-                exchange -> {
-                    byte[] body =
-                            exchange.getRequestURI().getPath().equals("/jdk.tar.gz")
-                                    ? archive
-                                    : described().getBytes(StandardCharsets.UTF_8);
-                    exchange.sendResponseHeaders(200, body.length);
-                    exchange.getResponseBody().write(body);
-                    exchange.close();
-                });
+        temurin.createContext("/", exchange -> {
+            byte[] body = exchange.getRequestURI().getPath().equals("/jdk.tar.gz")
+                    ? archive
+                    : described().getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
         temurin.start();
         program(folder.resolve("bin/apt-get"), "echo \"$@\" >> " + folder + "/asked");
         program(folder.resolve("bin/apt-cache"), "case $2 in openjdk*) ;; *) echo Package ;; esac");
@@ -75,8 +73,7 @@ class FreshMachineTest {
           "package": {"checksum": "%s", "checksum_link": "%s/sum", "link": "%s/jdk.tar.gz",
             "name": "jdk.tar.gz"},
           "updated_at": "2026-01-01"}, "release_name": "jdk-25+1"}]
-        """
-                .formatted(checksum, address(), address());
+        """.formatted(checksum, address(), address());
     }
 
     private static void program(Path file, String script) throws IOException {
@@ -88,11 +85,7 @@ class FreshMachineTest {
     /// What `provide` says, and how it ended.
     private String provide(int user, Map<String, String> environment) throws Exception {
         program(folder.resolve("bin/id"), "echo " + user);
-        var builder =
-                new ProcessBuilder(
-                        "sh",
-                        "-c",
-                        """
+        var builder = new ProcessBuilder("sh", "-c", """
                         . scripts/jdk.sh; . scripts/install.sh; say() { echo "$*"; }
                         provide jdk maven bubblewrap; echo "exit $?"
                         """);
@@ -123,10 +116,7 @@ class FreshMachineTest {
     @Test
     void othersGetALineToCopyAndNothingIsDownloadedUnasked() throws Exception {
         assertThat(provide(1000, Map.of()))
-                .contains(
-                        "run: sudo apt-get install -y maven bubblewrap\n",
-                        "run: ONSITE_DOWNLOAD_JDK=yes",
-                        "exit 1");
+                .contains("run: sudo apt-get install -y maven bubblewrap\n", "run: ONSITE_DOWNLOAD_JDK=yes", "exit 1");
         assertThat(folder.resolve("asked")).doesNotExist();
         assertThat(folder.resolve("home")).doesNotExist();
     }
@@ -134,8 +124,7 @@ class FreshMachineTest {
     @Test
     void aDamagedDownloadIsNotInstalled() throws Exception {
         archive[archive.length / 2] ^= 1;
-        assertThat(provide(1000, Map.of("ONSITE_DOWNLOAD_JDK", "yes")))
-                .contains("its checksum is wrong", "exit 1");
+        assertThat(provide(1000, Map.of("ONSITE_DOWNLOAD_JDK", "yes"))).contains("its checksum is wrong", "exit 1");
         assertThat(folder.resolve("home/jdk")).isEmptyDirectory();
     }
 }

@@ -36,11 +36,14 @@ class FullDiskTest {
 
     private static final int TRIES = 2_000;
 
-    @TempDir private static Path parent;
+    @TempDir
+    private static Path parent;
+
     private static SmallDisk disk;
 
     /// For exports. On the other one, the judge deletes files whenever it's done with them.
-    @TempDir private static Path otherParent;
+    @TempDir
+    private static Path otherParent;
 
     private static SmallDisk other;
 
@@ -61,8 +64,7 @@ class FullDiskTest {
     }
 
     /// SQLite's log may have room for the first, and the judge may free some.
-    private static HttpResponse<String> untilRefused(Callable<HttpResponse<String>> request)
-            throws Exception {
+    private static HttpResponse<String> untilRefused(Callable<HttpResponse<String>> request) throws Exception {
         for (int i = 0; i < TRIES; i++) {
             disk.fill();
             HttpResponse<String> answer = request.call();
@@ -81,34 +83,24 @@ class FullDiskTest {
         try (Server server = Server.start(surroundings, 0)) {
             var api = new ApiClient(server.address());
             String right = body("two-sum", "python", SOLUTION);
-            assertThat(json(api.post("/api/v1/submissions", right)).get("verdict").textValue())
+            assertThat(json(api.post("/api/v1/submissions", right))
+                            .get("verdict")
+                            .textValue())
                     .isEqualTo("AC");
             Path filler = disk.fill();
 
             String draft = "{\"source\":\"" + LARGE.strip() + "\"}";
             assertProblem(
                     untilRefused(() ->
-                            api.send(
-                                    api.to("/api/v1/drafts/two-sum/python")
-                                            .PUT(BodyPublishers.ofString(draft)))),
+                            api.send(api.to("/api/v1/drafts/two-sum/python").PUT(BodyPublishers.ofString(draft)))),
                     507,
                     full);
             String large = body("two-sum", "python", LARGE + SOLUTION);
-            assertProblem(
-                    untilRefused(() -> api.post("/api/v1/submissions?wait=false", large)),
-                    507,
-                    full);
-            var page =
-                    untilRefused(() ->
-                            api.send(
-                                    api.to("/day/wins")
-                                            .header("Accept", "text/html")
-                                            .header(
-                                                    "Content-Type",
-                                                    "application/x-www-form-urlencoded")
-                                            .POST(
-                                                    BodyPublishers.ofString(
-                                                            "text=" + "x".repeat(499)))));
+            assertProblem(untilRefused(() -> api.post("/api/v1/submissions?wait=false", large)), 507, full);
+            var page = untilRefused(() -> api.send(api.to("/day/wins")
+                    .header("Accept", "text/html")
+                    .header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(BodyPublishers.ofString("text=" + "x".repeat(499)))));
             assertThat(page.body()).contains("<h1", full);
             assertThat(api.get("/today").statusCode()).isEqualTo(200);
             Path otherFiller = other.fill();
@@ -116,7 +108,9 @@ class FullDiskTest {
 
             Files.delete(filler);
             Files.delete(otherFiller);
-            assertThat(json(api.post("/api/v1/submissions", right)).get("verdict").textValue())
+            assertThat(json(api.post("/api/v1/submissions", right))
+                            .get("verdict")
+                            .textValue())
                     .isEqualTo("AC");
             assertThat(exported(home, other.folder().resolve("export.json"))).contains("Wrote");
         }
@@ -127,16 +121,14 @@ class FullDiskTest {
     }
 
     @Test
-    void aRightProgramGetsNoVerdictUntilThereIsRoomToCompileIt(@TempDir Path folder)
-            throws Exception {
+    void aRightProgramGetsNoVerdictUntilThereIsRoomToCompileIt(@TempDir Path folder) throws Exception {
         try (SmallDisk small = SmallDisk.mount(folder, "32m")) {
             Path home = small.folder().resolve("home");
             assertThat(judgedInGo(home)).contains("Accepted");
             var said = new ByteArrayOutputStream();
             var out = new PrintStream(said, true, StandardCharsets.UTF_8);
             Program.run(ServerTest.surroundings(home, out), port -> 0, "doctor");
-            assertThat(said.toString(StandardCharsets.UTF_8))
-                    .containsIgnoringWhitespaces("MB are free for");
+            assertThat(said.toString(StandardCharsets.UTF_8)).containsIgnoringWhitespaces("MB are free for");
 
             Path filler = small.fill();
             for (int room : List.of(0, 300_000)) {
@@ -161,11 +153,14 @@ class FullDiskTest {
         var surroundings = ServerTest.surroundings(home, System.err);
         try (Server server = Server.start(surroundings, 0)) {
             var api = new ApiClient(server.address());
-            assertThat(json(api.post("/api/v1/submissions", right)).get("verdict").asText())
+            assertThat(json(api.post("/api/v1/submissions", right))
+                            .get("verdict")
+                            .asText())
                     .isEqualTo("AC");
             try (var files = Files.walk(home.resolve("cache/builds"))) {
-                Files.delete(
-                        files.filter(each -> each.endsWith("out/program")).findAny().orElseThrow());
+                Files.delete(files.filter(each -> each.endsWith("out/program"))
+                        .findAny()
+                        .orElseThrow());
             }
 
             assertThat(api.post("/api/v1/submissions", right).body())
@@ -177,15 +172,14 @@ class FullDiskTest {
         var said = new ByteArrayOutputStream();
         var out = new PrintStream(said, true, StandardCharsets.UTF_8);
         Path file = TestContent.ALL.resolve("problems/two-sum/submissions/accepted/solution.go");
-        int exit =
-                Program.run(
-                        ServerTest.surroundings(home, out),
-                        port -> 0,
-                        "judge",
-                        "--no-explain",
-                        "--problem",
-                        "two-sum",
-                        file.toString());
+        int exit = Program.run(
+                ServerTest.surroundings(home, out),
+                port -> 0,
+                "judge",
+                "--no-explain",
+                "--problem",
+                "two-sum",
+                file.toString());
         return said.toString(StandardCharsets.UTF_8) + "exit " + exit;
     }
 

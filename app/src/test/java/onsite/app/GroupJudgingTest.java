@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(600)
 class GroupJudgingTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private TestGroup serverThatDoesntJudge() throws IOException {
         return TestGroup.start(
@@ -32,21 +33,13 @@ class GroupJudgingTest {
 
     private ProcessBuilder worker(TestGroup group, String... wrapper) {
         return ServerProcess.command(
-                folder.resolve("worker"),
-                List.of(wrapper),
-                List.of(),
-                "worker",
-                "--database",
-                group.database());
+                folder.resolve("worker"), List.of(wrapper), List.of(), "worker", "--database", group.database());
     }
 
-    private static String verdict(
-            ApiClient person, String exercise, String language, Map<String, String> files)
+    private static String verdict(ApiClient person, String exercise, String language, Map<String, String> files)
             throws Exception {
-        String body =
-                new ObjectMapper()
-                        .writeValueAsString(
-                                Map.of("problem", exercise, "language", language, "files", files));
+        String body = new ObjectMapper()
+                .writeValueAsString(Map.of("problem", exercise, "language", language, "files", files));
         var response = person.post("/api/v1/submissions", body);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return ApiClient.json(response).path("verdict").asText();
@@ -55,7 +48,8 @@ class GroupJudgingTest {
     private static Map<String, String> files(String path, String ending) throws IOException {
         var files = new TreeMap<String, String>();
         try (Stream<Path> all = Files.list(TestContent.FEW.resolve(path))) {
-            for (Path file : all.filter(each -> each.toString().endsWith(ending)).toList()) {
+            for (Path file :
+                    all.filter(each -> each.toString().endsWith(ending)).toList()) {
                 files.put(file.getFileName().toString(), Files.readString(file));
             }
         }
@@ -80,19 +74,21 @@ class GroupJudgingTest {
             try {
                 assertThat(worker.inputReader().readLine()).startsWith("Judging Java");
                 ApiClient ada = group.signedIn("Ada");
-                String racy =
-                        Files.readString(
-                                TestContent.FEW.resolve("threads/hit-counter/broken/no-lock.java"));
+                String racy = Files.readString(TestContent.FEW.resolve("threads/hit-counter/broken/no-lock.java"));
                 var lot = files("objects/parking-lot/stage-1/solution", ".java");
                 var ids = files("labs/unique-ids/stage-1/solution", ".py");
                 var buggy = files("squash/bank-import/program", ".py");
 
                 assertThat(verdict(ada, "kata:hit-counter", "java", Map.of("Solution.java", racy)))
                         .isEqualTo("WA");
-                assertThat(verdict(ada, "object:parking-lot-stage-1", "java", lot)).isEqualTo("AC");
-                assertThat(verdict(ada, "lab:unique-ids-stage-1", "python", ids)).isEqualTo("AC");
+                assertThat(verdict(ada, "object:parking-lot-stage-1", "java", lot))
+                        .isEqualTo("AC");
+                assertThat(verdict(ada, "lab:unique-ids-stage-1", "python", ids))
+                        .isEqualTo("AC");
                 assertThat(verdict(ada, "squash:bank-import", "python", buggy)).isEqualTo("WA");
-                assertThat(group.signedIn("Root", Role.ADMINISTRATOR).get("/metrics").body())
+                assertThat(group.signedIn("Root", Role.ADMINISTRATOR)
+                                .get("/metrics")
+                                .body())
                         .contains("onsite_workers_alive 1.0", "onsite_jobs_stranded 0.0")
                         .contains("onsite_judge_queue_wait_seconds_count 4");
             } finally {
@@ -109,17 +105,15 @@ class GroupJudgingTest {
         assertThat(bwrap.toFile().setExecutable(true)).isTrue();
         try (var group = serverThatDoesntJudge()) {
             String path = "PATH=" + folder + ":" + System.getenv("PATH");
-            Process worker =
-                    worker(group, "env", path, "ONSITE_WITHOUT_SANDBOX=yes")
-                            .redirectErrorStream(true)
-                            .start();
+            Process worker = worker(group, "env", path, "ONSITE_WITHOUT_SANDBOX=yes")
+                    .redirectErrorStream(true)
+                    .start();
 
             try {
-                assertThat(
-                                worker.inputReader()
-                                        .lines()
-                                        .filter(line -> line.matches("(Judging|This machine) .*"))
-                                        .findFirst())
+                assertThat(worker.inputReader()
+                                .lines()
+                                .filter(line -> line.matches("(Judging|This machine) .*"))
+                                .findFirst())
                         .hasValueSatisfying(line -> assertThat(line).contains("it has no sandbox"));
                 assertThat(worker.waitFor()).isEqualTo(2);
             } finally {

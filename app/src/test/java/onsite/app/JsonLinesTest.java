@@ -12,14 +12,13 @@ import org.junit.jupiter.api.Test;
 
 class JsonLinesTest {
     private static String line(@Nullable Throwable thrown) {
-        var event =
-                new LoggingEvent(
-                        "",
-                        new LoggerContext().getLogger("onsite.app.Server"),
-                        Level.WARN,
-                        "can't read \"{}\"",
-                        thrown,
-                        new Object[] {"ü"});
+        var event = new LoggingEvent(
+                "",
+                new LoggerContext().getLogger("onsite.app.Server"),
+                Level.WARN,
+                "can't read \"{}\"",
+                thrown,
+                new Object[] {"ü"});
         event.setThreadName("main");
         event.setInstant(Instant.parse("2026-11-03T10:15:30.1234Z"));
         return new JsonLines().doLayout(event);
@@ -27,9 +26,7 @@ class JsonLinesTest {
 
     @Test
     void fieldsHaveTheNamesThatLogCollectorsKnow() {
-        assertThat(line(null))
-                .matches(
-                        """
+        assertThat(line(null)).matches("""
                         \\{"@timestamp":"2026-11-0\\dT\\d\\d:\\d\\d:30\\.1234(Z|[+-]\\d\\d:\\d\\d)",\
                         "@version":"1","message":"can't read \\\\"ü\\\\"",\
                         "logger_name":"onsite.app.Server","thread_name":"main",\

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A review of concurrent classes, in which only a fix proves that one can break.
 @Tag("slow")
 final class KataReviewTest {
-    private static final String BROKEN =
-            """
+    private static final String BROKEN = """
             final class HitCounter {
                 private int hits;
                 void hit() { hits++; }
@@ -32,36 +31,34 @@ final class KataReviewTest {
     private static final SubmissionId ID = SubmissionId.next(Instant.EPOCH, new Random(1));
     private static final String ROUND = "/reviews/threads/" + ID.text();
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private void begin(String... programs) {
         Instant now = Instant.now();
-        var said =
-                new ArrayList<>(List.of(new Said(Map.of("do", "begin", "slug", "threads"), now)));
+        var said = new ArrayList<>(List.of(new Said(Map.of("do", "begin", "slug", "threads"), now)));
         for (String source : programs) {
             String flaw = source.equals(RIGHT) ? "none" : "wrong";
-            said.add(
-                    new Said(
-                            Map.of(
-                                    "do",
-                                    "program",
-                                    "exercise",
-                                    "kata:hit-counter",
-                                    "language",
-                                    "java",
-                                    "source",
-                                    source,
-                                    "flaw",
-                                    flaw),
-                            now));
+            said.add(new Said(
+                    Map.of(
+                            "do",
+                            "program",
+                            "exercise",
+                            "kata:hit-counter",
+                            "language",
+                            "java",
+                            "source",
+                            source,
+                            "flaw",
+                            flaw),
+                    now));
         }
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             store.journal().talks(Kind.CODE_REVIEW).begin(new Talk(ID, said));
         }
     }
 
-    private static String send(ApiClient api, int number, String move, String field, String value)
-            throws Exception {
+    private static String send(ApiClient api, int number, String move, String field, String value) throws Exception {
         var response = api.form(ROUND + "/" + move, Map.of("number", "" + number, field, value));
         var next = response.headers().firstValue("Location");
         return (next.isPresent() ? api.get(next.get()) : response).body();
@@ -88,8 +85,7 @@ final class KataReviewTest {
 
             assertThat(send(api, 2, "repair", "text", RIGHT.replace("private", "volatile")))
                     .contains("It was right");
-            assertThat(send(api, 2, "next", "text", ""))
-                    .contains("1 of 3 right", "Your repair changed 1 line.");
+            assertThat(send(api, 2, "next", "text", "")).contains("1 of 3 right", "Your repair changed 1 line.");
         }
     }
 }

@@ -20,10 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Code that people wrote for older versions still compiles and runs: submissions, the tests of
 /// their own problems, and the acts of their object designs.
 class KeptCodeTest {
-    private static final Path KATAS =
-            Path.of("../engine/explorer/src/main/resources/onsite/explorer");
-    private static final Path ACTS =
-            Path.of("../engine/objects/src/main/resources/onsite/objects/play/Acts.java");
+    private static final Path KATAS = Path.of("../engine/explorer/src/main/resources/onsite/explorer");
+    private static final Path ACTS = Path.of("../engine/objects/src/main/resources/onsite/objects/play/Acts.java");
 
     @ParameterizedTest(name = "format {0}")
     @ValueSource(ints = {40, 200})
@@ -38,14 +36,10 @@ class KeptCodeTest {
 
     @Test
     void actsOfObjectDesignsCanUseTheSameNames(@TempDir Path temp) throws Exception {
-        int failed =
-                ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-d", temp.toString(), ACTS.toString());
+        int failed = ToolProvider.getSystemJavaCompiler().run(null, null, null, "-d", temp.toString(), ACTS.toString());
         assertThat(failed).isZero();
         try (var loader = new URLClassLoader(new URL[] {temp.toUri().toURL()})) {
-            assertKept(
-                    names(200, "objects.txt"),
-                    CodeNames.ofClass(loader.loadClass("onsite.play.Acts")));
+            assertKept(names(200, "objects.txt"), CodeNames.ofClass(loader.loadClass("onsite.play.Acts")));
         }
     }
 

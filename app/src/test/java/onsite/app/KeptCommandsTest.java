@@ -29,7 +29,8 @@ class KeptCommandsTest {
     private static final Pattern SYNOPSIS = Pattern.compile("Usage: onsite(.*(?:\\n {10,}.*)*)\\n");
     private static final Pattern DEFAULT = Pattern.compile("  (--[a-z]+)=.*default: (\\w+).*");
 
-    @TempDir private Path temp;
+    @TempDir
+    private Path temp;
 
     @ParameterizedTest(name = "format {0}")
     @ValueSource(ints = {40, 200})
@@ -39,11 +40,12 @@ class KeptCommandsTest {
         for (String line : Files.readAllLines(new RecordedVersion(format).file("usage.txt"))) {
             Matcher value = DEFAULT.matcher(line);
             if (value.matches()) {
-                assertThat(help)
-                        .containsPattern(value.group(1) + "=.*\\s+.*default: " + value.group(2));
+                assertThat(help).containsPattern(value.group(1) + "=.*\\s+.*default: " + value.group(2));
                 continue;
             }
-            String command = line.replaceFirst("^onsite", "").replaceFirst(" [^a-z].*", "").strip();
+            String command = line.replaceFirst("^onsite", "")
+                    .replaceFirst(" [^a-z].*", "")
+                    .strip();
             help = help(command);
             Matcher now = SYNOPSIS.matcher(help);
             if (now.find()) {
@@ -76,11 +78,8 @@ class KeptCommandsTest {
             String all = new RecordedVersion(format).text("commands.txt");
             for (String block : all.substring(2).split("\n\\$ ")) {
                 String[] before = block.split("\n");
-                Ran now =
-                        ran.computeIfAbsent(
-                                before[0],
-                                command ->
-                                        RecordedVersion.ran(home, content, words(command, files)));
+                Ran now = ran.computeIfAbsent(
+                        before[0], command -> RecordedVersion.ran(home, content, words(command, files)));
                 if (!before[1].equals("exit " + now.exit())) {
                     lost.add(before[0] + ": was " + before[1] + " and is " + now);
                 } else if (before.length > 2 && !before[2].equals("nothing")) {

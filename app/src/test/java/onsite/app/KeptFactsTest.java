@@ -106,8 +106,7 @@ class KeptFactsTest {
     /// because it skipped those that its plans left out.
     private static JsonNode withoutChoices(JsonNode plan) {
         JsonNode facts = plan.deepCopy();
-        for (String chosen :
-                List.of("sessions", "minutes", "planned", "expectedExercises", "actualExercises")) {
+        for (String chosen : List.of("sessions", "minutes", "planned", "expectedExercises", "actualExercises")) {
             while (facts.findParent(chosen) instanceof ObjectNode parent) {
                 parent.remove(chosen);
             }
@@ -117,13 +116,10 @@ class KeptFactsTest {
 
     /// An import would take the second for a copy of the first if they have the same content.
     private static int entriesOfTheSameTime(Path home) throws Exception {
-        try (var connection =
-                        DriverManager.getConnection("jdbc:sqlite:" + home.resolve("onsite.db"));
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + home.resolve("onsite.db"));
                 var statement = connection.createStatement();
-                var same =
-                        statement.executeQuery(
-                                "select count(*) - count(distinct json_array(person, kind, id, at))"
-                                        + " from entries")) {
+                var same = statement.executeQuery(
+                        "select count(*) - count(distinct json_array(person, kind, id, at))" + " from entries")) {
             return same.getInt(1);
         }
     }

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptRequestsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @TempDir private Path temp;
+    @TempDir
+    private Path temp;
 
     @ParameterizedTest(name = "format {0}")
     @ValueSource(ints = {40, 200})
@@ -52,8 +53,7 @@ class KeptRequestsTest {
 
     /// @param request such as `POST /plan hours=2`
     /// @param before such as `200 application/json {}` or `303 /plan`
-    private static List<String> lost(ApiClient api, String request, String before)
-            throws Exception {
+    private static List<String> lost(ApiClient api, String request, String before) throws Exception {
         String[] asked = request.split(" ", 3);
         String[] answered = before.split(" ", 3);
         HttpResponse<String> now = send(api, asked[0], asked[1], asked.length > 2 ? asked[2] : "");
@@ -62,9 +62,7 @@ class KeptRequestsTest {
             now = api.get(to(api, now));
         }
         boolean same =
-                status >= 400 || asked[1].startsWith("/api/")
-                        ? now.statusCode() == status
-                        : now.statusCode() < 400;
+                status >= 400 || asked[1].startsWith("/api/") ? now.statusCode() == status : now.statusCode() < 400;
         if (!same) {
             return List.of("was " + before + " and is " + now.statusCode() + " " + now.body());
         }
@@ -72,24 +70,20 @@ class KeptRequestsTest {
         if (status < 300 && answered.length > 1 && !type.startsWith(answered[1])) {
             return List.of("was " + answered[1] + " and is " + type);
         }
-        return answered.length > 2
-                ? RecordedJson.lostFields(JSON.readTree(answered[2]), now.body())
-                : List.of();
+        return answered.length > 2 ? RecordedJson.lostFields(JSON.readTree(answered[2]), now.body()) : List.of();
     }
 
     private static String to(ApiClient api, HttpResponse<String> response) {
         return response.headers().firstValue("Location").orElseThrow().replace(api.address(), "");
     }
 
-    private static HttpResponse<String> send(ApiClient api, String method, String path, String body)
-            throws Exception {
+    private static HttpResponse<String> send(ApiClient api, String method, String path, String body) throws Exception {
         if (method.equals("GET")) {
             return api.get(path);
         }
         String type = body.startsWith("{") ? "json" : "x-www-form-urlencoded";
-        return api.send(
-                api.to(path)
-                        .method(method, BodyPublishers.ofString(body))
-                        .header("Content-Type", "application/" + type));
+        return api.send(api.to(path)
+                .method(method, BodyPublishers.ofString(body))
+                .header("Content-Type", "application/" + type));
     }
 }

@@ -23,14 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// Numbers and follow-ups in the terminal, on copies of Two Sum.
 @Tag("slow")
 class KnownTaskTest {
-    private static final String KNOWN =
-            """
+    private static final String KNOWN = """
                 static void known(int[] nums, int target) {
                     require(target != 0, "What if the target is 0?");
                 }
             """;
-    private static final String SOLUTION =
-            """
+    private static final String SOLUTION = """
             class Solution:
                 def two_sum(self, nums, target):
                     seen = {}
@@ -41,9 +39,14 @@ class KnownTaskTest {
                     return []
             """;
 
-    @TempDir private static Path home;
-    @TempDir private static Path content;
-    @TempDir private Path directory;
+    @TempDir
+    private static Path home;
+
+    @TempDir
+    private static Path content;
+
+    @TempDir
+    private Path directory;
 
     @BeforeAll
     static void writeContent() throws IOException {
@@ -98,12 +101,11 @@ class KnownTaskTest {
         Path folder = solution("0001-two-sum/2.py").resolveSibling("");
         Files.writeString(folder.resolve("README.md"), "Notes");
 
-        Judgement read =
-                JudgementJson.read(run("judge", "--no-explain", "--json", folder.toString()).out());
+        Judgement read = JudgementJson.read(
+                run("judge", "--no-explain", "--json", folder.toString()).out());
 
         assertThat(read.exercise().shortText()).isEqualTo("two-sum");
-        assertThat(read.followUp().map(Judgement.FollowUp::question))
-                .contains("What if the target is 0?");
+        assertThat(read.followUp().map(Judgement.FollowUp::question)).contains("What if the target is 0?");
     }
 
     @Test
@@ -115,8 +117,7 @@ class KnownTaskTest {
 
     @Test
     void searchFindsTheKnownTaskFirstAndThenSimilarOnes() {
-        assertThat(run("problems", "leetcode", "1").out())
-                .containsSubsequence("two-sum", "a-variant");
+        assertThat(run("problems", "leetcode", "1").out()).containsSubsequence("two-sum", "a-variant");
         assertThat(run("problems", "leetcode", "167").out())
                 .contains("a-variant")
                 .doesNotContain("two-sum");

@@ -21,15 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// what they were told. `scripts/test-package.sh` runs the real ones.
 @Timeout(60)
 class LauncherTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Path root;
 
     @BeforeEach
     void copyLauncher() throws IOException {
         root = folder.resolve("my onsite");
         Files.createDirectories(root.resolve("scripts"));
-        for (String file :
-                List.of("onsite", "scripts/build.sh", "scripts/jdk.sh", "scripts/install.sh")) {
+        for (String file : List.of("onsite", "scripts/build.sh", "scripts/jdk.sh", "scripts/install.sh")) {
             Files.copy(Path.of("..", file), root.resolve(file));
         }
         program(folder.resolve("bin/bwrap"), "");
@@ -49,9 +50,7 @@ class LauncherTest {
     }
 
     private void pack(String build) throws IOException {
-        program(
-                root.resolve("runtime/bin/java"),
-                """
+        program(root.resolve("runtime/bin/java"), """
                 for word; do
                     case $word in -XX:AOTCacheOutput=*) : > "${word#*=}" ;; -XX:AOTCache=*) echo quick ;; esac
                 done
@@ -70,9 +69,7 @@ class LauncherTest {
             assertThat(new ProcessBuilder("mkfifo", folder + "/" + pipe).start().waitFor())
                     .isZero();
         }
-        program(
-                root.resolve("runtime/bin/java"),
-                """
+        program(root.resolve("runtime/bin/java"), """
                 for word; do
                     case $word in
                         -XX:AOTCacheOutput=*)
@@ -83,8 +80,7 @@ class LauncherTest {
                         -Donsite.untrained=true) echo untrained ;;
                     esac
                 done
-                """
-                        .formatted(folder));
+                """.formatted(folder));
     }
 
     /// @param launcher what the server starts, and writes to
@@ -104,7 +100,8 @@ class LauncherTest {
 
     private Trainer trainInBackground() throws Exception {
         Process launcher = start("--train-in-background");
-        String[] began = output(new ProcessBuilder("cat", folder + "/began").start()).split("\\s");
+        String[] began =
+                output(new ProcessBuilder("cat", folder + "/began").start()).split("\\s");
         ProcessHandle job = ProcessHandle.of(Long.parseLong(began[0])).orElseThrow();
         return new Trainer(launcher, job, began[1]);
     }

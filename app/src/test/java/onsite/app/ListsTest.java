@@ -21,7 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Timeout(120)
 class ListsTest {
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
     private static ApiClient api;
 
@@ -52,17 +54,16 @@ class ListsTest {
 
     @Test
     void practiceHasATileAndATabForEachKind() throws Exception {
-        List<String> kinds =
-                List.of(
-                        "/problems",
-                        "/practice/reviews",
-                        "/practice/kata",
-                        "/practice/object",
-                        "/practice/lab",
-                        "/systems",
-                        "/incidents",
-                        "/questions",
-                        "/practice/card");
+        List<String> kinds = List.of(
+                "/problems",
+                "/practice/reviews",
+                "/practice/kata",
+                "/practice/object",
+                "/practice/lab",
+                "/systems",
+                "/incidents",
+                "/questions",
+                "/practice/card");
 
         assertThat(items("/practice")).isEqualTo(kinds);
         for (String kind : kinds) {
@@ -85,15 +86,11 @@ class ListsTest {
 
     @ParameterizedTest
     @CsvSource({"10, 10", "25, 25", "7,", "soon,"})
-    void onlyMinutesThatPracticeOffersAreRemembered(String asked, @Nullable String kept)
-            throws Exception {
+    void onlyMinutesThatPracticeOffersAreRemembered(String asked, @Nullable String kept) throws Exception {
         HttpResponse<String> page = api.get("/practice?minutes=" + asked);
 
         assertThat(page.statusCode()).isEqualTo(200);
-        assertThat(
-                        page.headers()
-                                .firstValue("Set-Cookie")
-                                .map(cookie -> cookie.replaceAll("^[^=]*=|;.*", "")))
+        assertThat(page.headers().firstValue("Set-Cookie").map(cookie -> cookie.replaceAll("^[^=]*=|;.*", "")))
                 .isEqualTo(Optional.ofNullable(kept));
     }
 

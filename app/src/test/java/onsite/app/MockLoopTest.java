@@ -45,7 +45,9 @@ class MockLoopTest {
     private static final Pattern LINK = Pattern.compile("/interviewer/([0-9a-z]{26})");
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
 
     @BeforeAll
@@ -66,13 +68,11 @@ class MockLoopTest {
                 BodyHandlers.ofString());
     }
 
-    private static HttpResponse<String> form(String path, Map<String, String> fields)
-            throws Exception {
+    private static HttpResponse<String> form(String path, Map<String, String> fields) throws Exception {
         return new ApiClient(server.address()).form(path, fields);
     }
 
-    private static HttpResponse<String> json(String path, String method, ObjectNode body)
-            throws Exception {
+    private static HttpResponse<String> json(String path, String method, ObjectNode body) throws Exception {
         return CLIENT.send(
                 HttpRequest.newBuilder(URI.create(server.address() + path))
                         .header("Content-Type", "application/json")
@@ -153,10 +153,8 @@ class MockLoopTest {
     }
 
     private static int refused(String path, String origin) {
-        ExecutionException e =
-                (ExecutionException)
-                        org.assertj.core.api.Assertions.catchThrowable(
-                                () -> open(path, origin, new Ear()));
+        ExecutionException e = (ExecutionException)
+                org.assertj.core.api.Assertions.catchThrowable(() -> open(path, origin, new Ear()));
         assertThat(e).hasCauseInstanceOf(WebSocketHandshakeException.class);
         return e.getCause() instanceof WebSocketHandshakeException refusal
                 ? refusal.getResponse().statusCode()
@@ -182,19 +180,17 @@ class MockLoopTest {
     private static Set<String> domainQuestions() throws Exception {
         Set<String> loops = new HashSet<>();
         for (String seed : List.of("1", "2", "3", "4", "5")) {
-            String loop =
-                    began(
-                            form(
-                                    "/mocks",
-                                    Map.of(
-                                            "company",
-                                            "google",
-                                            "level",
-                                            "senior",
-                                            "seed",
-                                            seed,
-                                            "optional",
-                                            "on"))); // some roles have no domain round
+            String loop = began(form(
+                    "/mocks",
+                    Map.of(
+                            "company",
+                            "google",
+                            "level",
+                            "senior",
+                            "seed",
+                            seed,
+                            "optional",
+                            "on"))); // some roles have no domain round
             loops.add(loop.substring(loop.lastIndexOf('/') + 1));
         }
         Set<String> questions = new TreeSet<>();
@@ -202,18 +198,14 @@ class MockLoopTest {
         for (JsonNode event : json.readTree(get("/export.json").body()).get("entries")) {
             if (loops.contains(event.get("id").textValue())) {
                 event.at("/body/body/rounds")
-                        .forEach(round ->
-                                round.get("exercises")
-                                        .forEach(exercise -> {
-                                            if (exercise.get("type").textValue().equals("domain")) {
-                                                questions.add(
-                                                        ExerciseId.of(
-                                                                        exercise.get("exercise")
-                                                                                .textValue())
-                                                                .slug()
-                                                                .text());
-                                            }
-                                        }));
+                        .forEach(round -> round.get("exercises").forEach(exercise -> {
+                            if (exercise.get("type").textValue().equals("domain")) {
+                                questions.add(
+                                        ExerciseId.of(exercise.get("exercise").textValue())
+                                                .slug()
+                                                .text());
+                            }
+                        }));
             }
         }
         return questions;
@@ -224,23 +216,19 @@ class MockLoopTest {
         assertThat(domainQuestions()).hasSizeGreaterThan(4);
 
         // A round asks four. Each shares its slug with a card, which is another exercise.
-        List<String> left =
-                List.of("btree-or-lsm", "deadlock-conditions", "index-not-used", "queue-or-log");
+        List<String> left = List.of("btree-or-lsm", "deadlock-conditions", "index-not-used", "queue-or-log");
         for (String card : left) {
             form("/review", Map.of("card", card, "seen", "0", "rating", "4"));
         }
-        List<String> others =
-                Pattern.compile("/questions/([a-z0-9-]+)")
-                        .matcher(get("/questions").body())
-                        .results()
-                        .map(match -> match.group(1))
-                        .distinct()
-                        .filter(slug -> !left.contains(slug))
-                        .toList();
+        List<String> others = Pattern.compile("/questions/([a-z0-9-]+)")
+                .matcher(get("/questions").body())
+                .results()
+                .map(match -> match.group(1))
+                .distinct()
+                .filter(slug -> !left.contains(slug))
+                .toList();
         for (String slug : others) {
-            form(
-                    "/questions/" + slug + "/done",
-                    Map.of("times", "0", "rating", "3", "minutes", "20"));
+            form("/questions/" + slug + "/done", Map.of("times", "0", "rating", "3", "minutes", "20"));
         }
 
         assertThat(domainQuestions()).containsAll(left).doesNotContainAnyElementsOf(others);
@@ -267,16 +255,14 @@ class MockLoopTest {
     @ParameterizedTest
     @ValueSource(strings = {"company=acme&level=senior&seed=1", "company=meta&level=boss&seed=1"})
     void whatIsUnknownIsRefusedWithASentence(String body) throws Exception {
-        Map<String, String> fields =
-                java.util.Arrays.stream(body.split("&"))
-                        .map(f -> f.split("="))
-                        .collect(Collectors.toMap(f -> f[0], f -> f[1]));
+        Map<String, String> fields = java.util.Arrays.stream(body.split("&"))
+                .map(f -> f.split("="))
+                .collect(Collectors.toMap(f -> f[0], f -> f[1]));
         var answer = form("/mocks", fields);
         assertThat(answer.statusCode()).isEqualTo(422);
         assertThat(answer.body()).contains("Unknown");
-        assertThat(
-                        form("/mocks", Map.of("company", "meta", "level", "senior", "seed", "soon"))
-                                .body())
+        assertThat(form("/mocks", Map.of("company", "meta", "level", "senior", "seed", "soon"))
+                        .body())
                 .contains("whole number");
     }
 
@@ -310,16 +296,11 @@ class MockLoopTest {
         assertThat(json(session + "/code", "PUT", code).statusCode()).isEqualTo(204);
         assertThat(json(session + "/submit", "POST", code).body()).contains("No approach yet");
 
-        form(
-                session + "/approach",
-                Map.of("item", "0", "text", "a map", "time", "n", "space", "n"));
+        form(session + "/approach", Map.of("item", "0", "text", "a map", "time", "n", "space", "n"));
         assertThat(json(session + "/submit", "POST", code).body()).contains("No test yet");
         assertThat(json(session + "/run", "POST", code).statusCode()).isEqualTo(409);
 
-        var unusable =
-                form(
-                        session + "/test",
-                        Map.of("item", "0", "input", "nums = nonsense", "expected", "1"));
+        var unusable = form(session + "/test", Map.of("item", "0", "input", "nums = nonsense", "expected", "1"));
         assertThat(unusable.statusCode()).isEqualTo(422);
         assertThat(unusable.body()).contains("Line 1");
     }
@@ -329,13 +310,9 @@ class MockLoopTest {
         String session = interview("two-sum");
         Map<String, String> costs = Map.of("item", "0", "text", "a map", "time", "n", "space", "n");
         form(session + "/approach", costs);
-        form(
-                session + "/test",
-                Map.of("item", "0", "input", "nums = [1,2], target = 3", "expected", "[0,1]"));
+        form(session + "/test", Map.of("item", "0", "input", "nums = [1,2], target = 3", "expected", "[0,1]"));
         assertThat(get(session).body()).contains("this round won't count");
-        ObjectNode code =
-                code(
-                        """
+        ObjectNode code = code("""
                         class Solution:
                             def two_sum(self, nums, target):
                                 seen = {}
@@ -344,7 +321,9 @@ class MockLoopTest {
                                         return [seen[target - n], i]
                                     seen[n] = i
                         """);
-        String id = ApiClient.json(json(session + "/submit", "POST", code)).get("id").textValue();
+        String id = ApiClient.json(json(session + "/submit", "POST", code))
+                .get("id")
+                .textValue();
         var api = new ApiClient(server.address());
         try (var events = api.lines("/api/v1/submissions/" + id + "/events").body()) {
             assertThat(events.toList()).isNotEmpty(); // the last one comes with the verdict
@@ -380,17 +359,15 @@ class MockLoopTest {
         form(session + "/end", Map.of());
         assertThat(get(session).body()).contains("Would they hire you?").doesNotContain(" of 20");
         assertThat(form(session + "/grade", Map.of()).statusCode()).isEqualTo(409);
-        Map<String, String> grades =
-                Map.of(
-                        "grade.communication", "yes",
-                        "grade.problem-solving", "no",
-                        "grade.technical-competency", "strong-yes",
-                        "grade.testing", "strong-no");
+        Map<String, String> grades = Map.of(
+                "grade.communication", "yes",
+                "grade.problem-solving", "no",
+                "grade.technical-competency", "strong-yes",
+                "grade.testing", "strong-no");
         assertThat(form(session + "/predict", Map.of("grade.testing", "yes")).body())
                 .contains("Choose a grade for Communication");
         began(form(session + "/predict", grades));
-        assertThat(get(session).body())
-                .contains("You asked about the problem first.", "Grade yourself");
+        assertThat(get(session).body()).contains("You asked about the problem first.", "Grade yourself");
         assertThat(form(session + "/predict", grades).statusCode()).isEqualTo(409);
         began(form(session + "/grade", grades));
         assertThat(get(session).body())
@@ -413,16 +390,12 @@ class MockLoopTest {
         assertThat(script.statusCode()).as(script.body()).isEqualTo(200);
         assertThat(script.body()).contains("Round 1", "If the candidate asks", "Give hint 1");
         String secret = session.substring(session.lastIndexOf('/') + 1);
-        assertThat(script.body())
-                .doesNotContain(secret)
-                .doesNotContain(loop.substring(loop.lastIndexOf('/') + 1));
+        assertThat(script.body()).doesNotContain(secret).doesNotContain(loop.substring(loop.lastIndexOf('/') + 1));
         assertThat(get(session).body()).doesNotContain(link.substring(link.lastIndexOf('/') + 1));
 
         String said = "{\"type\":\"code\",\"item\":0,\"language\":\"python\",\"text\":\"x = 'ü'\"}";
         typing.sendText(said, true).get(10, TimeUnit.SECONDS);
-        assertThat(interviewer.until("\"code\""))
-                .contains("x = 'ü'", "python")
-                .doesNotContain(secret);
+        assertThat(interviewer.until("\"code\"")).contains("x = 'ü'", "python").doesNotContain(secret);
 
         looking.sendClose(1000, "").get(10, TimeUnit.SECONDS);
         candidate.until("\"there\":false");
@@ -443,9 +416,7 @@ class MockLoopTest {
     void theInterviewerSeesWhatWasSavedEvenIfTheCandidatesLineIsBroken() throws Exception {
         String loop = loop("meta");
         String session = began(form(loop + "/rounds/1", Map.of()));
-        form(
-                session + "/approach",
-                Map.of("item", "0", "text", "a map", "time", "n", "space", "n"));
+        form(session + "/approach", Map.of("item", "0", "text", "a map", "time", "n", "space", "n"));
         var interviewer = new Ear();
         open(link(loop) + "/live", server.address(), interviewer);
         interviewer.until("\"there\":false");
@@ -461,7 +432,8 @@ class MockLoopTest {
         String link = link(loop);
         assertThat(refused(link + "/live", "https://evil.example")).isEqualTo(403);
         assertThat(refused(link + "/live", "null")).isEqualTo(403);
-        assertThat(refused("/interviewer/" + NOBODY + "/live", server.address())).isEqualTo(404);
+        assertThat(refused("/interviewer/" + NOBODY + "/live", server.address()))
+                .isEqualTo(404);
         assertThat(refused("/interview/session/" + NOBODY + "/live", server.address()))
                 .isEqualTo(404);
         // A single interview has no interviewer.
@@ -469,13 +441,7 @@ class MockLoopTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "not JSON",
-                "{}",
-                "{\"item\":0,\"language\":\"cobol\",\"text\":\"\"}",
-                "[1]"
-            })
+    @ValueSource(strings = {"not JSON", "{}", "{\"item\":0,\"language\":\"cobol\",\"text\":\"\"}", "[1]"})
     void whatIsNoCodeClosesTheLine(String message) throws Exception {
         String session = began(form(loop("meta") + "/rounds/1", Map.of()));
         var ear = new Ear();
@@ -490,9 +456,7 @@ class MockLoopTest {
         var ear = new Ear();
         WebSocket socket = open(session + "/live", server.address(), ear);
         String text = "x".repeat(length);
-        var _ =
-                socket.sendText(
-                        "{\"item\":0,\"language\":\"java\",\"text\":\"" + text + "\"}", true);
+        var _ = socket.sendText("{\"item\":0,\"language\":\"java\",\"text\":\"" + text + "\"}", true);
         try {
             assertThat(ear.closed.get(60, TimeUnit.SECONDS)).isEqualTo(1009);
         } catch (ExecutionException e) {
@@ -506,12 +470,11 @@ class MockLoopTest {
     @Test
     void hugeFormsAreRefused() throws Exception {
         String session = interview("two-sum");
-        Map<String, String> fields =
-                Map.of(
-                        "item", "0",
-                        "text", "x".repeat(100_000),
-                        "time", "n",
-                        "space", "n");
+        Map<String, String> fields = Map.of(
+                "item", "0",
+                "text", "x".repeat(100_000),
+                "time", "n",
+                "space", "n");
         assertThat(form(session + "/approach", fields).statusCode()).isEqualTo(422);
         assertThat(get(session).body()).contains("id=\"approach\"");
     }

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NegotiationPagesTest {
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
 
     private static Surroundings surroundings;
     private static Server server;
@@ -57,8 +58,7 @@ class NegotiationPagesTest {
     }
 
     private void say(String address, int seq, String kind, String amount) throws Exception {
-        Map<String, String> fields =
-                Map.of("seq", String.valueOf(seq), "say", kind, "amount-" + kind, amount);
+        Map<String, String> fields = Map.of("seq", String.valueOf(seq), "say", kind, "amount-" + kind, amount);
         assertThat(api.form(address, fields).statusCode()).isEqualTo(303);
     }
 
@@ -76,8 +76,7 @@ class NegotiationPagesTest {
         assertThat(api.get("/negotiation").body()).contains("Maya is waiting to hear from you.");
         say(address, 2, "sign", "");
         assertThat(api.get(address).body())
-                .contains(
-                        "You got $", "on the table.", "What each move got you", "Replay from here")
+                .contains("You got $", "on the table.", "What each move got you", "Replay from here")
                 .containsPattern("v-ac\">Gained \\$[1-9]")
                 .containsPattern("v-wa\">Missed \\$[1-9]");
         assertThat(api.get("/negotiation").body()).contains("Your negotiations", "+$");
@@ -111,10 +110,7 @@ class NegotiationPagesTest {
                 .isEqualTo(address);
 
         assertThat(api.get(address).body())
-                .contains(
-                        "You took the first offer.",
-                        "You got none of the possible raise",
-                        "That cost you $")
+                .contains("You took the first offer.", "You got none of the possible raise", "That cost you $")
                 .doesNotContain("class=\"earned\"");
     }
 
@@ -141,8 +137,7 @@ class NegotiationPagesTest {
     void aWrongAmountIsExplainedAndKept() throws Exception {
         String address = begin();
 
-        HttpResponse<String> response =
-                api.form(address, Map.of("seq", "1", "say", "base", "amount-base", "90K"));
+        HttpResponse<String> response = api.form(address, Map.of("seq", "1", "say", "base", "amount-base", "90K"));
 
         assertThat(response.statusCode()).isEqualTo(422);
         assertThat(response.body())
@@ -155,13 +150,11 @@ class NegotiationPagesTest {
         assertThat(api.get("/negotiation?company=Acme&base=170000").body())
                 .contains("value=\"Acme\"", "value=\"170000\"");
 
-        HttpResponse<String> refused =
-                api.form("/negotiation", Map.of("company", "Acme", "base", "a lot"));
+        HttpResponse<String> refused = api.form("/negotiation", Map.of("company", "Acme", "base", "a lot"));
         assertThat(refused.statusCode()).isEqualTo(422);
         assertThat(refused.body()).contains("Enter one such as 185,000 or 185K", "value=\"a lot\"");
 
-        String address =
-                address(api.form("/negotiation", Map.of("company", "Acme", "base", "170K")));
+        String address = address(api.form("/negotiation", Map.of("company", "Acme", "base", "170K")));
         assertThat(api.get(address).body()).contains("Acme offer", "a $170K base.");
     }
 
@@ -205,7 +198,8 @@ class NegotiationPagesTest {
 
         assertThat(api.get("/counter-offer" + numbers + wanted).body())
                 .contains("$395K in the first year: $200K base, $40K bonus");
-        assertThat(api.get("/counter-offer" + numbers + "&want-base=100K&write=yes").body())
+        assertThat(api.get("/counter-offer" + numbers + "&want-base=100K&write=yes")
+                        .body())
                 .contains("Ask for at least what they offered.");
     }
 
@@ -216,41 +210,33 @@ class NegotiationPagesTest {
         say(address, 2, "relocation", "");
         say(address, 3, "sign", "");
 
-        assertThat(api.get(address).body())
-                .contains("a base of $181K–$183K.", "$182K", "Perks", "Relocation.");
+        assertThat(api.get(address).body()).contains("a base of $181K–$183K.", "$182K", "Perks", "Relocation.");
     }
 
     @Test
     void walkingAwayIsJudgedAgainstWhatTheCandidateHas() throws Exception {
         for (String current : List.of("400K", "171K")) {
             String address =
-                    address(
-                            api.form(
-                                    "/negotiation",
-                                    Map.of("company", "Acme", "base", "170K", "current", current)));
+                    address(api.form("/negotiation", Map.of("company", "Acme", "base", "170K", "current", current)));
             say(address, 1, "current", "");
             say(address, 2, "walk", "");
 
             assertThat(api.get(address).body())
                     .contains(
                             "You walked away.",
-                            current.equals("400K")
-                                    ? "couldn’t have beaten your $400K"
-                                    : "could have beaten your $171K")
+                            current.equals("400K") ? "couldn’t have beaten your $400K" : "could have beaten your $171K")
                     .doesNotContain("of the possible raise");
         }
     }
 
     @Test
     void theLetterHasRangesPerksAndReasons() throws Exception {
-        String offer =
-                "/counter-offer?write=yes&company=Acme&base=187450&bonus=20k&want-base=195-210k";
+        String offer = "/counter-offer?write=yes&company=Acme&base=187450&bonus=20k&want-base=195-210k";
 
-        assertThat(
-                        api.get(
-                                        offer
-                                                + "&want-remote=3&want-relocation=15k&want-vacation=5&want-education=3k&current=250k&walk=yes&to=Chen,+Maya")
-                                .body())
+        assertThat(api.get(
+                                offer
+                                        + "&want-remote=3&want-relocation=15k&want-vacation=5&want-education=3k&current=250k&walk=yes&to=Chen,+Maya")
+                        .body())
                 .contains(
                         "Hi Maya,",
                         "below the $250K a year I make now",
@@ -264,7 +250,8 @@ class NegotiationPagesTest {
         assertThat(api.get(offer + "&current=150k").body())
                 .contains("this won’t help you")
                 .doesNotContain("I make now");
-        assertThat(api.get("/counter-offer?write=yes&company=Acme&base=165K&want-base=480K").body())
+        assertThat(api.get("/counter-offer?write=yes&company=Acme&base=165K&want-base=480K")
+                        .body())
                 .contains("$480K is far above their $165K", "value=\"$189,750\"")
                 .doesNotContain("Base salary: ");
     }
@@ -272,23 +259,12 @@ class NegotiationPagesTest {
     @Test
     void editsToTheLetterSurviveEveryUpdate() throws Exception {
         Map<String, String> fields =
-                new HashMap<>(
-                        Map.of(
-                                "company",
-                                "Acme",
-                                "base",
-                                "100K",
-                                "want-base",
-                                "110K",
-                                "write",
-                                "yes"));
-        String draft =
-                api.form("/counter-offer", fields)
-                        .body()
-                        .replaceFirst("(?s).*?<textarea id=\"text\"[^>]*>(.*?)</textarea>.*", "$1");
-        String edited =
-                draft.replace("Thank you for the offer!", "Thanks for lunch on Friday!")
-                        .replace("\n", "\r\n");
+                new HashMap<>(Map.of("company", "Acme", "base", "100K", "want-base", "110K", "write", "yes"));
+        String draft = api.form("/counter-offer", fields)
+                .body()
+                .replaceFirst("(?s).*?<textarea id=\"text\"[^>]*>(.*?)</textarea>.*", "$1");
+        String edited = draft.replace("Thank you for the offer!", "Thanks for lunch on Friday!")
+                .replace("\n", "\r\n");
         fields.putAll(Map.of("draft", draft, "text", edited, "from", "Alex", "want-base", "112K"));
 
         assertThat(api.form("/counter-offer", fields).body())
@@ -305,14 +281,11 @@ class NegotiationPagesTest {
     @Test
     void aCallThatAnOlderVersionSavedKeepsItsNumbers() throws Exception {
         var id = SubmissionId.next(Instant.EPOCH, new Random(1));
-        List<TalkLog.Said> said =
-                Stream.of(
-                                Map.of(
-                                        "company", "Old", "base", "85.000", "bonus", "0.5", "seed",
-                                        "1"),
-                                Map.of("say", "base", "amount", "86.000"))
-                        .map(fields -> new TalkLog.Said(fields, Instant.EPOCH))
-                        .toList();
+        List<TalkLog.Said> said = Stream.of(
+                        Map.of("company", "Old", "base", "85.000", "bonus", "0.5", "seed", "1"),
+                        Map.of("say", "base", "amount", "86.000"))
+                .map(fields -> new TalkLog.Said(fields, Instant.EPOCH))
+                .toList();
         try (Store store = Store.open(surroundings.home().database())) {
             store.journal().talks(Kind.NEGOTIATION).begin(new TalkLog.Talk(id, said));
         }

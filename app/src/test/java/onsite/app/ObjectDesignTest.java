@@ -37,10 +37,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ObjectDesignTest {
     private static final String PAGE = "/object/parking-lot";
     private static final ObjectDesign LOT =
-            Objects.requireNonNull(
-                    ObjectDesigns.read(TestContent.FEW).designs().get(new Slug("parking-lot")));
+            Objects.requireNonNull(ObjectDesigns.read(TestContent.FEW).designs().get(new Slug("parking-lot")));
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
     private static ApiClient api;
 
@@ -60,12 +61,8 @@ class ObjectDesignTest {
     }
 
     /// @return the page of the submission
-    private static String submit(String id, Map<String, String> files, String verdict)
-            throws Exception {
-        String body =
-                new ObjectMapper()
-                        .writeValueAsString(
-                                Map.of("problem", id, "language", "java", "files", files));
+    private static String submit(String id, Map<String, String> files, String verdict) throws Exception {
+        String body = new ObjectMapper().writeValueAsString(Map.of("problem", id, "language", "java", "files", files));
         JsonNode judged = json(api.post("/api/v1/submissions", body));
         assertThat(judged.at("/verdict").textValue()).as("%s", judged).isEqualTo(verdict);
         return api.get(PAGE + "/submissions/" + judged.get("id").textValue()).body();
@@ -105,8 +102,7 @@ class ObjectDesignTest {
                 .contains("After car A parks, van B is refused.", "14 of 16", "Expected", "Yours");
         var broken = new TreeMap<>(stage(1).reference());
         broken.put("Spots.java", "class Spots { nonsense }");
-        assertThat(submit("object:parking-lot-stage-1", broken, "CE"))
-                .contains("Spots.java, line 1");
+        assertThat(submit("object:parking-lot-stage-1", broken, "CE")).contains("Spots.java, line 1");
         var clashing = new TreeMap<>(stage(1).reference());
         clashing.put("Size.java", "class Size {}");
         assertThat(submit("object:parking-lot-stage-1", clashing, "CE"))
@@ -152,21 +148,14 @@ class ObjectDesignTest {
     void theLastStageFinishesTheExercise() throws Exception {
         assertThat(api.get(PAGE).body()).doesNotContain("What a strong candidate says");
         assertThat(submit("object:parking-lot", stage(4).reference(), "AC"))
-                .contains(
-                        "All 4 stages passed",
-                        "Up next",
-                        "Compare solutions",
-                        "see this problem again");
+                .contains("All 4 stages passed", "Up next", "Compare solutions", "see this problem again");
 
         assertThat(api.get(PAGE + "?stage=1").body())
                 .contains("What a strong candidate says", "A good design at stage 1");
         assertThat(api.get("/practice/object").body()).contains("Done once");
         for (String id : List.of("object:parking-lot-stage-4", "object:parking-lot-stage-9")) {
-            assertThat(
-                            api.post(
-                                            "/api/v1/submissions",
-                                            ApiClient.body(id, "java", "class A {}"))
-                                    .statusCode())
+            assertThat(api.post("/api/v1/submissions", ApiClient.body(id, "java", "class A {}"))
+                            .statusCode())
                     .isEqualTo(404);
         }
     }
@@ -176,16 +165,15 @@ class ObjectDesignTest {
     void theRestOfOnsiteKnowsIt() throws Exception {
         assertThat(api.get("/search?q=parking+garage").body()).contains(PAGE);
         assertThat(api.get("/submissions").body()).contains("Parking lot, stage 2");
-        var target =
-                Map.of(
-                        "company",
-                        "microsoft",
-                        "level",
-                        "senior",
-                        "date",
-                        StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusDays(30).toString(),
-                        "hours",
-                        "3");
+        var target = Map.of(
+                "company",
+                "microsoft",
+                "level",
+                "senior",
+                "date",
+                StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusDays(30).toString(),
+                "hours",
+                "3");
         assertThat(api.form("/plan", target).statusCode()).isLessThan(400);
         assertThat(api.get("/plan").body()).contains("/object/").doesNotContain("/questions/chess");
         assertThat(api.get("/practice/object").body()).contains("Design interviews (Java only)");

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class OffersTest {
     private static final Pattern OFFER = Pattern.compile("/offers/([0-9a-z]{26})/remove");
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private final MovedClock clock = new MovedClock();
     private Server server;
@@ -59,11 +60,7 @@ class OffersTest {
 
         assertThat(api.get("/offers").body())
                 .contains(
-                        "Amazon pays the most,",
-                        "but not in year one.",
-                        "+$146K",
-                        "+$30.4K",
-                        "If Fernhill sells for");
+                        "Amazon pays the most,", "but not in year one.", "+$146K", "+$30.4K", "If Fernhill sells for");
     }
 
     @Test
@@ -71,13 +68,10 @@ class OffersTest {
         add(Map.of("company", "Half", "base", "100K"));
         add(Map.of("company", "Best", "base", "200K"));
         assertThat(api.get("/offers").body())
-                .containsPattern(
-                        "Best</dt><dd><progress[^>]* value=\"100\".*Half</dt><dd><progress[^>]* value=\"50\"");
+                .containsPattern("Best</dt><dd><progress[^>]* value=\"100\".*Half</dt><dd><progress[^>]* value=\"50\"");
 
         add(Map.of("company", "Abroad", "base", "9M", "currency", "JPY"));
-        assertThat(api.get("/offers").body())
-                .contains("<dt>Abroad</dt>")
-                .doesNotContain("<progress");
+        assertThat(api.get("/offers").body()).contains("<dt>Abroad</dt>").doesNotContain("<progress");
     }
 
     @Test
@@ -99,9 +93,7 @@ class OffersTest {
         String id = add(Map.of("company", "Acme", "base", "100K"));
 
         assertThat(api.get("/offers").body())
-                .contains(
-                        "Ask Acme for more",
-                        "/negotiation?base=100000&amp;bonus=0&amp;company=Acme")
+                .contains("Ask Acme for more", "/negotiation?base=100000&amp;bonus=0&amp;company=Acme")
                 .doesNotContain("rival");
         assertThat(api.get("/offers/" + id).body()).contains("Year 4: $100K");
     }
@@ -111,17 +103,8 @@ class OffersTest {
         String open = "<details[^>]* open>\\s*<summary><h2[^>]*>Shares, refreshers";
         assertThat(api.get("/offers/new").body()).doesNotContainPattern(open);
 
-        assertThat(
-                        api.form(
-                                        "/offers",
-                                        Map.of(
-                                                "company",
-                                                "Acme",
-                                                "base",
-                                                "100K",
-                                                "benefits",
-                                                "some"))
-                                .body())
+        assertThat(api.form("/offers", Map.of("company", "Acme", "base", "100K", "benefits", "some"))
+                        .body())
                 .containsPattern(open)
                 .contains("id=\"benefits-about\" class=\"complaint\"");
     }
@@ -134,20 +117,18 @@ class OffersTest {
 
         add(Map.of("company", "Bonus", "base", "120K", "bonus", "10"));
 
-        assertThat(api.get("/offers").body())
-                .contains("Ask Bonus for both of these", "raises your bonus");
+        assertThat(api.get("/offers").body()).contains("Ask Bonus for both of these", "raises your bonus");
     }
 
     @Test
     void mistakeIsExplainedNextToItsFieldAndNothingTypedIsLost() throws Exception {
-        HttpResponse<String> response =
-                api.form(
-                        "/offers",
-                        Map.of(
-                                "company", "Acme <Labs>",
-                                "base", "180K",
-                                "stock", "100K",
-                                "schedule", "50/40"));
+        HttpResponse<String> response = api.form(
+                "/offers",
+                Map.of(
+                        "company", "Acme <Labs>",
+                        "base", "180K",
+                        "stock", "100K",
+                        "schedule", "50/40"));
 
         assertThat(response.statusCode()).isEqualTo(422);
         assertThat(response.body())
@@ -168,16 +149,12 @@ class OffersTest {
     @Test
     void anOfferChangedInAnotherTabIsNotReplacedUnseen() throws Exception {
         String id = add(Map.of("company", "Acme", "base", "100K"));
-        String seen =
-                api.get("/offers/" + id)
-                        .body()
-                        .replaceFirst("(?s).*name=\"seen\" value=\"([0-9]+)\".*", "$1");
+        String seen = api.get("/offers/" + id).body().replaceFirst("(?s).*name=\"seen\" value=\"([0-9]+)\".*", "$1");
         clock.set("2026-11-09T12:05:00Z");
         Map<String, String> raise = Map.of("company", "Acme", "base", "120K", "seen", seen);
         assertThat(api.form("/offers/" + id, raise).statusCode()).isEqualTo(303);
 
-        Map<String, String> old =
-                Map.of("company", "Acme", "base", "100K", "level", "L5", "seen", seen);
+        Map<String, String> old = Map.of("company", "Acme", "base", "100K", "level", "L5", "seen", seen);
         HttpResponse<String> refused = api.form("/offers/" + id, old);
 
         assertThat(refused.statusCode()).isEqualTo(409);
@@ -188,19 +165,17 @@ class OffersTest {
     @Test
     void theEmailIsWrittenFromTheOffers() throws Exception {
         add(Map.of("company", "Best", "base", "200K"));
-        add(
-                Map.of(
-                        "company", "Amazon",
-                        "base", "100K",
-                        "sign-on-1", "30K",
-                        "sign-on-2", "20K",
-                        "stock", "100K",
-                        "schedule", "5/15/40/40"));
-        String letter =
-                api.get("/offers")
-                        .body()
-                        .replaceFirst("(?s).*href=\"(/counter-offer\\?[^\"]+)\".*", "$1")
-                        .replace("&amp;", "&");
+        add(Map.of(
+                "company", "Amazon",
+                "base", "100K",
+                "sign-on-1", "30K",
+                "sign-on-2", "20K",
+                "stock", "100K",
+                "schedule", "5/15/40/40"));
+        String letter = api.get("/offers")
+                .body()
+                .replaceFirst("(?s).*href=\"(/counter-offer\\?[^\"]+)\".*", "$1")
+                .replace("&amp;", "&");
 
         // The gap over four years is 800K - 550K, which is more than anyone could ask for.
         assertThat(api.get(letter).body())
@@ -224,14 +199,13 @@ class OffersTest {
 
     @Test
     void nothingTypedIsIgnored() throws Exception {
-        HttpResponse<String> response =
-                api.form(
-                        "/offers",
-                        Map.of(
-                                "company", "Acme",
-                                "base", "100K",
-                                "schedule", "25/25/25/25",
-                                "strike", "5"));
+        HttpResponse<String> response = api.form(
+                "/offers",
+                Map.of(
+                        "company", "Acme",
+                        "base", "100K",
+                        "schedule", "25/25/25/25",
+                        "strike", "5"));
 
         assertThat(response.statusCode()).isEqualTo(422);
         assertThat(response.body())
@@ -271,13 +245,12 @@ class OffersTest {
 
     @Test
     void aFifthYearIsNamedButNotCounted() throws Exception {
-        add(
-                Map.of(
-                        "company", "Acme",
-                        "base", "100K",
-                        "stock", "100K",
-                        "schedule", "20/20/20/20/20",
-                        "refresher", "20K"));
+        add(Map.of(
+                "company", "Acme",
+                "base", "100K",
+                "stock", "100K",
+                "schedule", "20/20/20/20/20",
+                "refresher", "20K"));
 
         assertThat(api.get("/offers").body())
                 .contains("Year 4: $135K", "Another $20K comes after year 4")
@@ -296,11 +269,10 @@ class OffersTest {
         assertThat(api.get("/offers").body()).contains("These offers pay the same.", "Acme (2)");
 
         clock.pass(Duration.ofSeconds(1));
-        String next =
-                api.form("/offers/" + id + "/remove", Map.of())
-                        .headers()
-                        .firstValue("Location")
-                        .orElseThrow();
+        String next = api.form("/offers/" + id + "/remove", Map.of())
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
         assertThat(api.get(next).body())
                 .contains("You deleted the offer from Acme.")
                 .doesNotContain("Acme (2)");
@@ -312,29 +284,18 @@ class OffersTest {
 
     @Test
     void downloadedOfferWorksWithTheCommand() throws Exception {
-        String id =
-                add(
-                        Map.of(
-                                "company", "Acme: \"Labs\"",
-                                "base", "180,000",
-                                "sign-on-2", "10K",
-                                "stock", "100K",
-                                "schedule", "5/15/40/40",
-                                "refresher", "20K"));
+        String id = add(Map.of(
+                "company", "Acme: \"Labs\"",
+                "base", "180,000",
+                "sign-on-2", "10K",
+                "stock", "100K",
+                "schedule", "5/15/40/40",
+                "refresher", "20K"));
         Path file = home.resolve("offer.yaml");
         Files.writeString(file, api.get("/offers/" + id + "/file").body());
 
-        Ran ran =
-                Ran.of(
-                        Map.of(),
-                        home,
-                        home,
-                        Optional.empty(),
-                        clock,
-                        port -> port,
-                        "offers",
-                        "compare",
-                        file.toString());
+        Ran ran = Ran.of(
+                Map.of(), home, home, Optional.empty(), clock, port -> port, "offers", "compare", file.toString());
 
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out()).contains("$185K", "$210K", "$230K", "$235K");
@@ -345,15 +306,7 @@ class OffersTest {
         String id = add(Map.of("company", "Acme", "base", "100K"));
         api.form(
                 "/offers/weights",
-                Map.of(
-                        "weight-team",
-                        "5",
-                        "weight-commute",
-                        "1",
-                        "rate-team-" + id,
-                        "5",
-                        "rate-commute-" + id,
-                        "2"));
+                Map.of("weight-team", "5", "weight-commute", "1", "rate-team-" + id, "5", "rate-commute-" + id, "2"));
 
         assertThat(api.get("/offers").body()).contains("<td>4.5</td>");
     }
@@ -369,8 +322,7 @@ class OffersTest {
 
         assertThat(api.get("/pay").body()).contains("$250K", "value=\"280K\"");
         add(Map.of("company", "Acme", "base", "100K"));
-        assertThat(api.get("/offers").body())
-                .contains("Below your limit of $280K.", ">Below your limit<");
+        assertThat(api.get("/offers").body()).contains("Below your limit of $280K.", ">Below your limit<");
     }
 
     private String offers() throws Exception {
@@ -384,8 +336,7 @@ class OffersTest {
         add(Map.of("company", "Signed", "base", "100000", "bonus", "$20,000"));
         add(Map.of("company", "Short", "base", "110000", "bonus", "20k"));
 
-        assertThat(offers())
-                .contains("<strong>€85K<", "<strong>£120K<", "<strong>$120K<", "<strong>$130K<");
+        assertThat(offers()).contains("<strong>€85K<", "<strong>£120K<", "<strong>$120K<", "<strong>$130K<");
     }
 
     @Test
@@ -405,37 +356,18 @@ class OffersTest {
         fields.putAll(Map.of("options-asked", "100.000", "options-means", "100,000"));
         // The answer doesn't count if the text was edited as well.
         fields.putAll(
-                Map.of(
-                        "exits",
-                        "500M 10%, 1,5B 1%",
-                        "exits-asked",
-                        "500M 10%, 1,5B 0.5",
-                        "exits-means",
-                        "9B 1%"));
+                Map.of("exits", "500M 10%, 1,5B 1%", "exits-asked", "500M 10%, 1,5B 0.5", "exits-means", "9B 1%"));
         add(fields);
         assertThat(offers())
-                .containsPattern(
-                        "\\$500M</th><td[^>]*>\\$75K</td><td[^>]*>\\$150K</td><td[^>]*>\\$300K<")
+                .containsPattern("\\$500M</th><td[^>]*>\\$75K</td><td[^>]*>\\$150K</td><td[^>]*>\\$300K<")
                 .contains(">$1.5B</th>");
     }
 
     @Test
     void oneYearGrantsAreRenewedForOneYear() throws Exception {
-        add(
-                Map.of(
-                        "company",
-                        "Stripe",
-                        "base",
-                        "230K",
-                        "stock",
-                        "150K",
-                        "schedule",
-                        "100",
-                        "refresher",
-                        "150K"));
+        add(Map.of("company", "Stripe", "base", "230K", "stock", "150K", "schedule", "100", "refresher", "150K"));
 
-        assertThat(offers())
-                .contains("Stripe pays $380K a year.", "Year 2: $380K", "Year 4: $380K");
+        assertThat(offers()).contains("Stripe pays $380K a year.", "Year 2: $380K", "Year 4: $380K");
         assertThat(api.get(letter() + "&want-stock=170K&write=yes").body())
                 .contains("Stock: $170K over one year", "$400K in the first year");
     }
@@ -464,23 +396,17 @@ class OffersTest {
         add(Map.of("company", "Berlin", "base", "€330K"));
         add(Map.of("company", "Pune", "base", "INR 6M"));
         assertThat(offers())
-                .contains(
-                        "different currencies",
-                        "Set an exchange rate to check this against your limit of $350K")
+                .contains("different currencies", "Set an exchange rate to check this against your limit of $350K")
                 .doesNotContain("Below your limit");
 
         HttpResponse<String> asked =
-                api.form(
-                        "/offers/rates",
-                        Map.of("fx-USD", "0,9", "fx-INR", "0.01", "fx-INR-on", "11/03/2026"));
+                api.form("/offers/rates", Map.of("fx-USD", "0,9", "fx-INR", "0.01", "fx-INR-on", "11/03/2026"));
         assertThat(asked.statusCode()).isEqualTo(422);
         assertThat(asked.body()).contains("value=\"0,9\"", "March 11, 2026", "November 3, 2026");
         api.form("/offers/rates", Map.of("fx-USD", "0,9", "fx-INR", "0.01", "fx-INR-on", "Nov 3"));
 
         assertThat(offers())
-                .contains(
-                        "Berlin pays more.",
-                        "1 INR = 0.01 EUR on Nov 3, 2026; 1 USD = 0.9 EUR on Nov 9, 2026")
+                .contains("Berlin pays more.", "1 INR = 0.01 EUR on Nov 3, 2026; 1 USD = 0.9 EUR on Nov 9, 2026")
                 .containsOnlyOnce("Below your limit of $350K.")
                 .containsPattern("Pune<br><small[^>]*>Below your limit");
     }
@@ -502,41 +428,26 @@ class OffersTest {
     void anotherTabKeepsWhatThisOneDidNotTouch() throws Exception {
         api.form("/pay/private", Map.of("limit", "280K"));
 
-        api.form(
-                "/pay/private",
-                Map.of("goal", "350K", "goal-was", "", "limit", "", "limit-was", ""));
-        HttpResponse<String> both =
-                api.form("/pay/private", Map.of("goal", "350K", "limit", "250K", "limit-was", ""));
+        api.form("/pay/private", Map.of("goal", "350K", "goal-was", "", "limit", "", "limit-was", ""));
+        HttpResponse<String> both = api.form("/pay/private", Map.of("goal", "350K", "limit", "250K", "limit-was", ""));
 
         assertThat(both.statusCode()).isEqualTo(409);
-        assertThat(both.body())
-                .contains("You changed this to 280K in another tab", "value=\"250K\"");
+        assertThat(both.body()).contains("You changed this to 280K in another tab", "value=\"250K\"");
         assertThat(api.get("/pay").body()).contains("value=\"280K\"", "value=\"350K\"");
     }
 
     @Test
     void whatAnOlderVersionSavedKeepsItsMeaningAndIsQuestioned() throws Exception {
-        try (Store store =
-                Store.open(
-                        RecordedPractice.surroundings(home, clock, System.out).home().database())) {
+        try (Store store = Store.open(
+                RecordedPractice.surroundings(home, clock, System.out).home().database())) {
             store.journal()
                     .entries(Kind.OFFER)
                     .put(
                             "0".repeat(26),
                             new Kind.Fields(
-                                    Map.of(
-                                            "company",
-                                            "Old",
-                                            "base",
-                                            "100.000",
-                                            "bonus",
-                                            "0.5",
-                                            "sign-on-1",
-                                            "€400")),
+                                    Map.of("company", "Old", "base", "100.000", "bonus", "0.5", "sign-on-1", "€400")),
                             clock.instant());
-            store.journal()
-                    .entries(Kind.WISHES)
-                    .put(new Kind.Fields(Map.of("limit", "120.000")), clock.instant());
+            store.journal().entries(Kind.WISHES).put(new Kind.Fields(Map.of("limit", "120.000")), clock.instant());
         }
 
         assertThat(offers())
@@ -544,20 +455,14 @@ class OffersTest {
                         "Old pays $100.6K a year.",
                         "Below your limit of $120K.",
                         "Check your Old offer. Does 100.000 mean 100,000?");
-        assertThat(api.get("/offers/" + "0".repeat(26)).body())
-                .contains("name=\"base-means\"", "name=\"bonus-means\"");
+        assertThat(api.get("/offers/" + "0".repeat(26)).body()).contains("name=\"base-means\"", "name=\"bonus-means\"");
     }
 
     @Test
     void aSmallGapCanBeClosedInAnyOneWayAndALargeOneOnlyInPart() throws Exception {
         add(Map.of("company", "Best", "base", "205K"));
         add(Map.of("company", "Close", "base", "200K"));
-        assertThat(offers())
-                .contains(
-                        "To match Best",
-                        "Ask Close for any one of these",
-                        "<b>+$5K</b>",
-                        "<b>+$20K</b>");
+        assertThat(offers()).contains("To match Best", "Ask Close for any one of these", "<b>+$5K</b>", "<b>+$20K</b>");
 
         add(Map.of("company", "Far", "base", "480K"));
         assertThat(offers())

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Cards that people write, and how many new cards a day has.
 @Tag("slow")
 class OwnCardsTest {
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private final MovedClock clock = new MovedClock();
     private Server server;
@@ -50,33 +51,14 @@ class OwnCardsTest {
         String card = find("/cards", "action=\"(/cards/\\w+)\"");
         assertThat(api.form(card, Map.of("question", "Why Raft?")).body())
                 .contains("Write the answer.", "Why Raft?</textarea>");
-        assertThat(
-                        api.form(
-                                        card,
-                                        Map.of(
-                                                "question",
-                                                "Why Raft?",
-                                                "answer",
-                                                "It's *clear*.",
-                                                "seen",
-                                                ""))
-                                .statusCode())
+        assertThat(api.form(card, Map.of("question", "Why Raft?", "answer", "It's *clear*.", "seen", ""))
+                        .statusCode())
                 .isEqualTo(303);
 
-        assertThat(api.get("/review?show=1").body())
-                .contains("Your cards", "Why Raft?", "<em>clear</em>");
+        assertThat(api.get("/review?show=1").body()).contains("Your cards", "Why Raft?", "<em>clear</em>");
         assertThat(api.get("/practice/card").body()).contains("Why Raft?", "Write a card");
-        assertThat(
-                        api.form(
-                                        card,
-                                        Map.of(
-                                                "question",
-                                                "Why Paxos?",
-                                                "answer",
-                                                "Age.",
-                                                "seen",
-                                                ""))
-                                .body())
+        assertThat(api.form(card, Map.of("question", "Why Paxos?", "answer", "Age.", "seen", ""))
+                        .body())
                 .contains("another tab", "Why Paxos?");
 
         api.form(card + "/remove", Map.of());
@@ -91,9 +73,7 @@ class OwnCardsTest {
         for (int i = 0; i < 30; i++) {
             String card = find("/review", "name=\"card\" value=\"(.*?)\"");
             if (!card.isEmpty()) {
-                api.form(
-                        "/review",
-                        Map.of("card", card, "rating", "3", "seen", seen.add(card) ? "0" : "1"));
+                api.form("/review", Map.of("card", card, "rating", "3", "seen", seen.add(card) ? "0" : "1"));
             }
             clock.pass(Duration.ofMinutes(3));
         }

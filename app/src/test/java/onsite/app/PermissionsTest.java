@@ -62,39 +62,27 @@ class PermissionsTest {
         }
     }
 
-    private static final Row COMMON =
-            new Row("Practice, and use their own journal and account", "");
-    private static final Row PRIVATE =
-            new Row("Read or change something in your journal, by its address", "");
-    private static final List<Row> ROWS =
-            List.of(
-                    new Row(
-                            "Sign in, use an invitation or a reset link; styles and `/health`",
-                            "\\w+ /(sign-in|join|reset|assets|favicon|health).*"),
-                    COMMON,
-                    PRIVATE,
-                    new Row("Sit in your friend's seat in a shared round", "\\w+ /r/.*", true),
-                    new Row(
-                            "Use the interviewer's controls from the candidate's seat",
-                            "POST /together/\\{id}/(begin|pause|resume|stage|show|grade)"),
-                    new Row(
-                            "Be the interviewer of your mock loop, if you sent them its link",
-                            "\\w+ /interviewer/.*",
-                            true),
-                    new Row(
-                            "Assign work, and see who is stuck among those who agreed",
-                            "\\w+ /teaching.*"),
-                    new Row(
-                            "See the members' names, and invite members",
-                            "\\w+ /people(/invitations.*)?"),
-                    new Row(
-                            "Change roles and emails, make reset links, and remove members",
-                            "\\w+ /people/\\{n}.*"),
-                    new Row("Read `/metrics`", "GET /metrics"),
-                    new Row(
-                            "Change the server's setup, start a system, or open the local network",
-                            "\\w+ (/setup/.*|/systems/\\{slug}/.*|/api/v1/(judgements|commands)|/together/\\{id}/network)"
-                                    + "|POST /systems/.*"));
+    private static final Row COMMON = new Row("Practice, and use their own journal and account", "");
+    private static final Row PRIVATE = new Row("Read or change something in your journal, by its address", "");
+    private static final List<Row> ROWS = List.of(
+            new Row(
+                    "Sign in, use an invitation or a reset link; styles and `/health`",
+                    "\\w+ /(sign-in|join|reset|assets|favicon|health).*"),
+            COMMON,
+            PRIVATE,
+            new Row("Sit in your friend's seat in a shared round", "\\w+ /r/.*", true),
+            new Row(
+                    "Use the interviewer's controls from the candidate's seat",
+                    "POST /together/\\{id}/(begin|pause|resume|stage|show|grade)"),
+            new Row("Be the interviewer of your mock loop, if you sent them its link", "\\w+ /interviewer/.*", true),
+            new Row("Assign work, and see who is stuck among those who agreed", "\\w+ /teaching.*"),
+            new Row("See the members' names, and invite members", "\\w+ /people(/invitations.*)?"),
+            new Row("Change roles and emails, make reset links, and remove members", "\\w+ /people/\\{n}.*"),
+            new Row("Read `/metrics`", "GET /metrics"),
+            new Row(
+                    "Change the server's setup, start a system, or open the local network",
+                    "\\w+ (/setup/.*|/systems/\\{slug}/.*|/api/v1/(judgements|commands)|/together/\\{id}/network)"
+                            + "|POST /systems/.*"));
 
     private record Answer(int status, String body) {
         boolean refuses() {
@@ -107,7 +95,9 @@ class PermissionsTest {
     private final Map<Who, Member> members = new EnumMap<>(Who.class);
     private final Map<Route, Map<Who, Boolean>> allowed = new LinkedHashMap<>();
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static TestGroup group;
     private static Belongings belongings;
     private String journal = "";
@@ -136,12 +126,12 @@ class PermissionsTest {
         for (Route route : routes) {
             tryAsOthers(route);
         }
-        for (Route route :
-                routes.stream().sorted(Comparator.comparingInt(PermissionsTest::harm)).toList()) {
+        for (Route route : routes.stream()
+                .sorted(Comparator.comparingInt(PermissionsTest::harm))
+                .toList()) {
             tryAsOwner(route);
         }
-        System.out.println(
-                routes.size() + " routes were tried as " + Who.values().length + " people.");
+        System.out.println(routes.size() + " routes were tried as " + Who.values().length + " people.");
         String table = table();
         assertThat(complaints).isEmpty();
         assertThat(Files.readString(MANUAL)).contains(table);
@@ -172,7 +162,8 @@ class PermissionsTest {
             if (route.reads()
                     && !row(route).shared()
                     && belongings.ids().stream()
-                            .anyMatch(id -> !id.equals(thing.id()) && answer.body().contains(id))) {
+                            .anyMatch(id ->
+                                    !id.equals(thing.id()) && answer.body().contains(id))) {
                 complaints.add(route + " shows the owner's ids to " + who);
             }
         }
@@ -188,8 +179,7 @@ class PermissionsTest {
         Answer answer = ask(Who.OWNER, route, thing.address());
         allowed(route).put(Who.OWNER, !answer.refuses());
         if (!thing.id().isEmpty() && answer.status() == 404) {
-            complaints.add(
-                    route + " doesn't even find it for the owner, so it wasn't really tried");
+            complaints.add(route + " doesn't even find it for the owner, so it wasn't really tried");
         }
     }
 
@@ -214,15 +204,11 @@ class PermissionsTest {
         if (route.method().equals("WS")) {
             return connect(client, address);
         }
-        boolean json =
-                route.toString().matches("PUT .*|.* /api/.*|.*/(run|submit)")
-                        && !address.startsWith("/design");
+        boolean json = route.toString().matches("PUT .*|.* /api/.*|.*/(run|submit)") && !address.startsWith("/design");
         var request = client.to(address);
         if (!route.reads()) {
             request.method(route.method(), BodyPublishers.ofString(json ? JSON : FORM))
-                    .header(
-                            "Content-Type",
-                            json ? "application/json" : "application/x-www-form-urlencoded");
+                    .header("Content-Type", json ? "application/json" : "application/x-www-form-urlencoded");
         }
         var response = client.send(request);
         if (response.statusCode() >= 500) {
@@ -231,7 +217,8 @@ class PermissionsTest {
         if (address.startsWith("/account/sign-out")) {
             clients.remove(who);
         }
-        return new Answer(response.statusCode(), response.body() + response.headers().map());
+        return new Answer(
+                response.statusCode(), response.body() + response.headers().map());
     }
 
     private static Answer connect(ApiClient client, String address) throws Exception {
@@ -257,9 +244,7 @@ class PermissionsTest {
     }
 
     private String table() {
-        var table =
-                new StringBuilder(
-                        """
+        var table = new StringBuilder("""
                         | | you | another member | a teacher | an administrator | your round's guest | not signed in |
                         |---|---|---|---|---|---|---|
                         """);
@@ -267,18 +252,16 @@ class PermissionsTest {
             Map<String, List<Route>> outcomes = new LinkedHashMap<>();
             allowed.forEach((route, people) -> {
                 if (row(route).equals(row)) {
-                    String cells =
-                            people.values().stream()
-                                    .map(may -> may ? "yes" : "–")
-                                    .collect(Collectors.joining(" | "));
+                    String cells = people.values().stream()
+                            .map(may -> may ? "yes" : "–")
+                            .collect(Collectors.joining(" | "));
                     outcomes.computeIfAbsent(cells, _ -> new ArrayList<>()).add(route);
                 }
             });
             if (outcomes.size() != 1) {
                 complaints.add("the routes of “" + row.name() + "” differ: " + outcomes);
             }
-            outcomes.keySet()
-                    .forEach(cells -> table.append("| %s | %s |\n".formatted(row.name(), cells)));
+            outcomes.keySet().forEach(cells -> table.append("| %s | %s |\n".formatted(row.name(), cells)));
         }
         return table.toString();
     }

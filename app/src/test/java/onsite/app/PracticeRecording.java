@@ -54,8 +54,7 @@ final class PracticeRecording {
             Files.write(RecordedPractice.ADDRESSES, recording.addresses());
         }
         Path database = temp.resolve("onsite.db");
-        try (var connection =
-                        DriverManager.getConnection("jdbc:sqlite:" + home.resolve("onsite.db"));
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + home.resolve("onsite.db"));
                 var statement = connection.createStatement()) {
             statement.execute("vacuum into '" + database + "'");
         }
@@ -96,10 +95,7 @@ final class PracticeRecording {
         candidate.run("kth-largest", "accepted/Solution.java", "");
         candidate.run("kth-largest", "accepted/Solution.java", "nums = [5,5,1]\nk = 2");
         candidate.submit(
-                RecordedCandidate.code("kth-largest", "accepted/Solution.java")
-                        .put("source", "class {"),
-                3,
-                "CE");
+                RecordedCandidate.code("kth-largest", "accepted/Solution.java").put("source", "class {"), 3, "CE");
         String solved = candidate.submit("kth-largest", "accepted/Solution.java", 20, "AC");
         candidate.send("/submissions/" + solved + "/rating", Map.of("rating", "1"));
         candidate.send("/submissions/" + solved + "/rating", Map.of("rating", "2"));
@@ -146,13 +142,11 @@ final class PracticeRecording {
     /// one that isn't over.
     private void mockInterview() throws Exception {
         clock.set("2026-11-06T17:00:00Z");
-        String loop =
-                candidate.send("/mocks", Map.of("company", "meta", "level", "senior", "seed", "7"));
+        String loop = candidate.send("/mocks", Map.of("company", "meta", "level", "senior", "seed", "7"));
         String interviewer = found("(/interviewer/[0-9a-z]{26})", loop).getFirst();
         String first = begin(loop + "/rounds/1");
         candidate.send(interviewer + "/hint", Map.of("round", "1", "item", "0", "hint", "0"));
-        candidate.send(
-                interviewer + "/say", Map.of("round", "1", "item", "0", "text", "Yes, you may."));
+        candidate.send(interviewer + "/say", Map.of("round", "1", "item", "0", "text", "Yes, you may."));
         candidate.solve(first, 0, "accepted/solution.py");
         candidate.send(first + "/pause", Map.of());
         clock.pass(Duration.ofMinutes(11));
@@ -203,7 +197,8 @@ final class PracticeRecording {
         candidate.submit("merge-intervals", "wrong_answer/SortsByEnd.java", 20, "WA");
         candidate.submit("merge-intervals", "accepted/Solution.java", 10, "AC");
         done("/questions/lost-increments", 1, 4, 15);
-        String application = found("/applications/([0-9a-z]{26})", "/applications").getFirst();
+        String application =
+                found("/applications/([0-9a-z]{26})", "/applications").getFirst();
         candidate.send("/applications/" + application + "/move", Map.of("to", "screen"));
         candidate.send("/applications", Map.of("company", "Initech"));
         // Handed in before midnight, and judged after it.
@@ -233,9 +228,7 @@ final class PracticeRecording {
     /// Adds a submission that nobody judged.
     private void importFromAnotherMachine(Path home) throws IOException {
         Path export = home.resolveSibling("another.json");
-        Files.writeString(
-                export,
-                """
+        Files.writeString(export, """
                 {"format": "onsite-export", "version": 1, "at": "2026-11-10T12:00:00Z",
                  "submissions": [{
                    "id": "01kbn2c0e0000000000000000a", "problem": "range-sums", "language": "python",
@@ -257,23 +250,21 @@ final class PracticeRecording {
 
     /// Everything that shows what the candidate did.
     private Set<String> addresses() throws Exception {
-        Set<String> addresses =
-                new LinkedHashSet<>(
-                        List.of(
-                                "/today",
-                                "/plan",
-                                "/progress",
-                                "/review",
-                                "/problems",
-                                "/roadmap",
-                                "/questions",
-                                "/questions/lost-increments",
-                                "/applications",
-                                "/day",
-                                "/interview/two-sum",
-                                "/problems/two-sum/submissions",
-                                "/submissions",
-                                "/mocks"));
+        Set<String> addresses = new LinkedHashSet<>(List.of(
+                "/today",
+                "/plan",
+                "/progress",
+                "/review",
+                "/problems",
+                "/roadmap",
+                "/questions",
+                "/questions/lost-increments",
+                "/applications",
+                "/day",
+                "/interview/two-sum",
+                "/problems/two-sum/submissions",
+                "/submissions",
+                "/mocks"));
         addresses.addAll(found("\"(/own/[0-9a-z]+)\"", "/plan"));
         addresses.addAll(found("\"(/submissions/[0-9a-z]{26})\"", "/submissions"));
         for (String loop : found("\"(/mocks/[0-9a-z]{26})\"", "/mocks")) {

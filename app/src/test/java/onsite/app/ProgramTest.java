@@ -35,9 +35,11 @@ class ProgramTest {
     private static final Path TWO_SUM = CONTENT.resolve("problems/two-sum/submissions");
 
     /// Shared, so that tests are generated and measured once.
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private static Ran run(Map<String, String> environment, String... words) {
         return Ran.of(
@@ -108,7 +110,8 @@ class ProgramTest {
     void aStatedComplexityIsAnswered() throws Exception {
         String file = packaged("accepted", ".py").toString();
 
-        JsonNode json = JSON.readTree(run("judge", "--json", "--complexity", "2^n", file).out());
+        JsonNode json = JSON.readTree(
+                run("judge", "--json", "--complexity", "2^n", file).out());
         Ran text = run("judge", "--complexity", "2^n", file);
 
         assertThat(json.at("/complexity/stated").textValue()).isEqualTo("2^n");
@@ -136,17 +139,20 @@ class ProgramTest {
         var screen = new ByteArrayOutputStream();
         var stream = new PrintStream(screen, true, StandardCharsets.UTF_8);
         Map<String, String> environment = Map.of("ONSITE_HOME", home.toString());
-        var surroundings =
-                new Surroundings(
-                        Terminal.of(stream, stream, false, false, environment),
-                        environment,
-                        home,
-                        CONTENT,
-                        Optional.empty(),
-                        Clock.systemUTC(),
-                        Features.ALL);
+        var surroundings = new Surroundings(
+                Terminal.of(stream, stream, false, false, environment),
+                environment,
+                home,
+                CONTENT,
+                Optional.empty(),
+                Clock.systemUTC(),
+                Features.ALL);
 
-        Program.run(surroundings, port -> 0, "judge", packaged("wrong_answer", ".py").toString());
+        Program.run(
+                surroundings,
+                port -> 0,
+                "judge",
+                packaged("wrong_answer", ".py").toString());
 
         assertThat(screen.toString(StandardCharsets.UTF_8).lines().map(line -> line.split("  ")[0]))
                 .containsOnlyOnce("✗ Wrong Answer")
@@ -157,17 +163,12 @@ class ProgramTest {
 
     @Test
     void aCompileErrorShowsTheLineWithACaret() throws Exception {
-        Path file =
-                Files.writeString(
-                        directory.resolve("Solution.java"),
-                        "class Solution {\n  int x = \"a\";\n}\n");
+        Path file = Files.writeString(directory.resolve("Solution.java"), "class Solution {\n  int x = \"a\";\n}\n");
 
         Ran ran = run("judge", "--problem", "two-sum", file.toString());
 
         assertThat(ran.exit()).isEqualTo(1);
-        assertThat(ran.out())
-                .startsWith("✗ Compile Error")
-                .contains("     2 |   int x = \"a\";", "^");
+        assertThat(ran.out()).startsWith("✗ Compile Error").contains("     2 |   int x = \"a\";", "^");
     }
 
     @Test
@@ -187,9 +188,7 @@ class ProgramTest {
     void startWritesOverNothing() throws Exception {
         Path file = Files.writeString(directory.resolve("Solution.java"), "mine");
 
-        assertRefused(
-                run("start", "two-sum", "--lang", "java", "--dir", directory.toString()),
-                "already exists");
+        assertRefused(run("start", "two-sum", "--lang", "java", "--dir", directory.toString()), "already exists");
         assertThat(file).hasContent("mine");
     }
 
@@ -198,38 +197,25 @@ class ProgramTest {
         Path good = packaged("accepted", ".java");
         Path empty = Files.writeString(directory.resolve("empty.java"), "");
         Path large = Files.write(directory.resolve("large.java"), new byte[10_000_000]);
-        Path binary =
-                Files.write(
-                        directory.resolve("binary.java"), new byte[] {(byte) 0xca, (byte) 0xfe, 1});
+        Path binary = Files.write(directory.resolve("binary.java"), new byte[] {(byte) 0xca, (byte) 0xfe, 1});
         Path zero = Files.write(directory.resolve("zero.java"), new byte[] {'a', 0, 'b'});
         Path text = Files.writeString(directory.resolve("notes.txt"), "x");
 
-        assertRefused(
-                run("judge", "--problem", "tow-sum", good.toString()), "did you mean two-sum?");
-        assertRefused(
-                run("judge", "--problem", "zebra", good.toString()),
-                "There's no problem called 'zebra'");
+        assertRefused(run("judge", "--problem", "tow-sum", good.toString()), "did you mean two-sum?");
+        assertRefused(run("judge", "--problem", "zebra", good.toString()), "There's no problem called 'zebra'");
         assertRefused(run("judge", "--lang", "cobol", good.toString()), "'cobol' isn't a language");
-        assertRefused(
-                run("judge", "--problem", "two-sum", empty.toString()), "the submission is empty");
+        assertRefused(run("judge", "--problem", "two-sum", empty.toString()), "the submission is empty");
         assertRefused(run("judge", "--problem", "two-sum", large.toString()), "10000000 bytes");
         assertRefused(run("judge", "--problem", "two-sum", binary.toString()), "is binary");
         assertThat(run("judge", "--problem", "two-sum", zero.toString()).err())
                 .startsWith("zero.java is binary: a submission is text in UTF-8.");
-        assertRefused(
-                run("judge", "--problem", "two-sum", text.toString()),
-                "Which language is notes.txt?");
+        assertRefused(run("judge", "--problem", "two-sum", text.toString()), "Which language is notes.txt?");
         assertRefused(run("judge", "--problem", "two-sum", directory.toString()), "is a folder");
         assertRefused(run("judge", directory.resolve("none.java").toString()), "There is no file");
-        assertRefused(
-                run("judge", Files.copy(good, directory.resolve("A.java")).toString()),
-                "--problem SLUG");
-        assertRefused(
-                run("judge", "--package", directory.toString(), good.toString()),
-                "no problem.yaml");
+        assertRefused(run("judge", Files.copy(good, directory.resolve("A.java")).toString()), "--problem SLUG");
+        assertRefused(run("judge", "--package", directory.toString(), good.toString()), "no problem.yaml");
         assertRefused(run("problems", "--difficulty", "mild"), "'mild' isn't a difficulty");
-        assertRefused(
-                run("problems", "--topic", "knitting"), "No problem has the topic 'knitting'");
+        assertRefused(run("problems", "--topic", "knitting"), "No problem has the topic 'knitting'");
         assertRefused(run("--port", "70000"), "0 to 65535");
     }
 
@@ -260,14 +246,13 @@ class ProgramTest {
 
     @Test
     void misuseShowsTheWayToHelp() {
-        for (String[] words :
-                List.of(
-                        new String[] {"judge"},
-                        new String[] {"juge", "x"},
-                        new String[] {"start", "two-sum"},
-                        new String[] {"content"},
-                        new String[] {"memory"},
-                        new String[] {"--port", "many"})) {
+        for (String[] words : List.of(
+                new String[] {"judge"},
+                new String[] {"juge", "x"},
+                new String[] {"start", "two-sum"},
+                new String[] {"content"},
+                new String[] {"memory"},
+                new String[] {"--port", "many"})) {
             Ran ran = run(words);
             assertThat(ran.exit()).isEqualTo(2);
             assertThat(ran.out()).isEmpty();
@@ -277,26 +262,23 @@ class ProgramTest {
 
     @Test
     void helpFitsTheTerminal() {
-        for (String command :
-                List.of(
-                        "serve",
-                        "judge",
-                        "problems",
-                        "start",
-                        "watch",
-                        "content",
-                        "memory",
-                        "plan",
-                        "today",
-                        "worker",
-                        "doctor",
-                        "export",
-                        "import")) {
+        for (String command : List.of(
+                "serve",
+                "judge",
+                "problems",
+                "start",
+                "watch",
+                "content",
+                "memory",
+                "plan",
+                "today",
+                "worker",
+                "doctor",
+                "export",
+                "import")) {
             Ran ran = run(command, "--help");
             assertThat(ran.exit()).as(command).isZero();
-            assertThat(ran.out().lines())
-                    .as(command)
-                    .allMatch(line -> line.length() <= Terminal.WIDTH);
+            assertThat(ran.out().lines()).as(command).allMatch(line -> line.length() <= Terminal.WIDTH);
         }
         assertThat(run("--help").out()).contains("Usage: onsite");
     }
@@ -323,8 +305,8 @@ class ProgramTest {
 
     @Test
     void randomProblemIsOneOfTheChosen() throws IOException {
-        JsonNode problems =
-                JSON.readTree(run("problems", "--topic", "trie", "--random", "--json").out());
+        JsonNode problems = JSON.readTree(
+                run("problems", "--topic", "trie", "--random", "--json").out());
         assertThat(problems).hasSize(1);
         assertThat(problems.get(0).get("topics").toString()).contains("\"trie\"");
     }
@@ -334,17 +316,13 @@ class ProgramTest {
         Path file = directory.resolve("mine.json");
 
         assertThat(run("export", file.toString()).exit()).isZero();
-        assertThat(JSON.readTree(file.toFile()).get("format").textValue())
-                .isEqualTo("onsite-export");
+        assertThat(JSON.readTree(file.toFile()).get("format").textValue()).isEqualTo("onsite-export");
         assertThat(JSON.readTree(run("export", "-").out()).has("submissions")).isTrue();
-        assertThat(run("import", file.toString()).out())
-                .startsWith("Everything in this export is already here.");
+        assertThat(run("import", file.toString()).out()).startsWith("Everything in this export is already here.");
         Files.writeString(file, "{\"format\":");
         assertRefused(run("import", file.toString()), "Nothing was imported");
         assertRefused(run("import", directory.resolve("none").toString()), "There is no file");
-        assertRefused(
-                run("export", directory.resolve("no/such/folder.json").toString()),
-                "can't be written");
+        assertRefused(run("export", directory.resolve("no/such/folder.json").toString()), "can't be written");
     }
 
     @Test
@@ -361,26 +339,21 @@ class ProgramTest {
         Path folder = directory.resolve("bank-import");
         run("start", "squash:bank-import", "--dir", folder.toString());
         var lines = new Lines();
-        var surroundings =
-                new Surroundings(
-                        new Terminal(lines, lines, onsite.app.terminal.Paint.NONE, false),
-                        Map.of("ONSITE_HOME", home.toString()),
-                        home,
-                        CONTENT,
-                        Optional.empty(),
-                        Clock.systemUTC(),
-                        Features.ALL);
+        var surroundings = new Surroundings(
+                new Terminal(lines, lines, onsite.app.terminal.Paint.NONE, false),
+                Map.of("ONSITE_HOME", home.toString()),
+                home,
+                CONTENT,
+                Optional.empty(),
+                Clock.systemUTC(),
+                Features.ALL);
         Thread watching =
-                Thread.ofPlatform()
-                        .start(() ->
-                                Program.run(surroundings, port -> 0, "watch", folder.toString()));
+                Thread.ofPlatform().start(() -> Program.run(surroundings, port -> 0, "watch", folder.toString()));
         try {
             lines.await("Watching ").join();
             CompletableFuture<String> accepted = lines.await("✓ Accepted");
             Path file = folder.resolve("filters.py");
-            Files.writeString(
-                    file,
-                    Files.readString(file).replace("return payments", "return list(payments)"));
+            Files.writeString(file, Files.readString(file).replace("return payments", "return list(payments)"));
 
             assertThat(accepted.join()).contains("Bank import");
         } finally {
@@ -394,25 +367,16 @@ class ProgramTest {
     void watchJudgesAgainWhenTheFileIsReplaced() throws Exception {
         Path file = Files.copy(packaged("wrong_answer", ".py"), directory.resolve("solution.py"));
         var lines = new Lines();
-        var surroundings =
-                new Surroundings(
-                        new Terminal(lines, lines, onsite.app.terminal.Paint.NONE, false),
-                        Map.of("ONSITE_HOME", home.toString()),
-                        home,
-                        CONTENT,
-                        Optional.empty(),
-                        Clock.systemUTC(),
-                        Features.ALL);
-        Thread watching =
-                Thread.ofPlatform()
-                        .start(() ->
-                                Program.run(
-                                        surroundings,
-                                        port -> 0,
-                                        "watch",
-                                        "--problem",
-                                        "two-sum",
-                                        file.toString()));
+        var surroundings = new Surroundings(
+                new Terminal(lines, lines, onsite.app.terminal.Paint.NONE, false),
+                Map.of("ONSITE_HOME", home.toString()),
+                home,
+                CONTENT,
+                Optional.empty(),
+                Clock.systemUTC(),
+                Features.ALL);
+        Thread watching = Thread.ofPlatform()
+                .start(() -> Program.run(surroundings, port -> 0, "watch", "--problem", "two-sum", file.toString()));
         try {
             lines.await("Watching ").join();
             CompletableFuture<String> accepted = lines.await("✓ Accepted");
@@ -440,10 +404,7 @@ class ProgramTest {
 
         synchronized CompletableFuture<String> await(String part) {
             var found = awaited.computeIfAbsent(part, p -> new CompletableFuture<>());
-            printed.stream()
-                    .filter(line -> line.contains(part))
-                    .findFirst()
-                    .ifPresent(found::complete);
+            printed.stream().filter(line -> line.contains(part)).findFirst().ifPresent(found::complete);
             return found;
         }
 

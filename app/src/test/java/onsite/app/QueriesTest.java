@@ -27,7 +27,8 @@ class QueriesTest {
     private static final int EXERCISES = 150;
     private static final int QUERIES_MAX = 40;
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     @Test
     void noPageAsksTheDatabaseOnceForEveryExercise() throws Exception {
@@ -37,13 +38,11 @@ class QueriesTest {
         try (Store store = Store.open(surroundings.home().database());
                 Server server = Server.start(surroundings, 0)) {
             Journal journal = store.journal();
-            journal.together(() ->
-                    IntStream.range(0, EXERCISES).forEach(i -> practice(journal, "e" + i, then)));
+            journal.together(() -> IntStream.range(0, EXERCISES).forEach(i -> practice(journal, "e" + i, then)));
             var api = new ApiClient(server.address());
             assertThat(api.get("/today").body()).contains("Elsewhere e");
 
-            for (String page :
-                    List.of("/today", "/practice", "/problems", "/progress", "/review", "/plan")) {
+            for (String page : List.of("/today", "/practice", "/problems", "/progress", "/review", "/plan")) {
                 practice(journal, "before-" + page.substring(1), then);
                 double before = queries(api);
                 assertThat(api.get(page).statusCode()).isEqualTo(200);
@@ -55,10 +54,7 @@ class QueriesTest {
 
     private static void practice(Journal journal, String id, Instant at) {
         journal.entries(Kind.OWN_EXERCISE)
-                .put(
-                        id,
-                        new OwnExercise(id, "Elsewhere " + id, "", "", Difficulty.EASY, 20, at),
-                        at);
+                .put(id, new OwnExercise(id, "Elsewhere " + id, "", "", Difficulty.EASY, 20, at), at);
         journal.done().add(Done.rated(ExerciseId.own(id), Rating.GOOD, Duration.ofMinutes(20), at));
     }
 

@@ -27,19 +27,15 @@ public record Ran(int exit, String out, String err) {
             String... words) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var terminal =
-                Terminal.of(
-                        new PrintStream(out, true, StandardCharsets.UTF_8),
-                        new PrintStream(err, true, StandardCharsets.UTF_8),
-                        false,
-                        false,
-                        environment);
-        var surroundings =
-                new Surroundings(
-                        terminal, environment, home, content, snapshot, clock, Features.ALL);
+        var terminal = Terminal.of(
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                false,
+                false,
+                environment);
+        var surroundings = new Surroundings(terminal, environment, home, content, snapshot, clock, Features.ALL);
         int exit = QuickStart.run(surroundings, port, words);
-        return new Ran(
-                exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return new Ran(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
     public static void assertRefused(Ran ran, String sentence) {

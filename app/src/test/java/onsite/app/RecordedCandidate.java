@@ -34,7 +34,10 @@ public final class RecordedCandidate {
 
         /// Sets a time on this machine's wall clock, because noon in UTC is night in some zones.
         void setLocal(String time) {
-            set(LocalDateTime.parse(time).atZone(ZoneId.systemDefault()).toInstant().toString());
+            set(LocalDateTime.parse(time)
+                    .atZone(ZoneId.systemDefault())
+                    .toInstant()
+                    .toString());
         }
 
         public void pass(Duration time) {
@@ -118,12 +121,11 @@ public final class RecordedCandidate {
 
     static ObjectNode code(String problem, String file) throws Exception {
         String ending = file.substring(file.lastIndexOf('.') + 1);
-        Language language =
-                switch (ending) {
-                    case "java" -> Language.JAVA;
-                    case "py" -> Language.PYTHON;
-                    default -> Language.GO;
-                };
+        Language language = switch (ending) {
+            case "java" -> Language.JAVA;
+            case "py" -> Language.PYTHON;
+            default -> Language.GO;
+        };
         return JSON.createObjectNode()
                 .put("problem", problem)
                 .put("language", language.id())
@@ -164,11 +166,8 @@ public final class RecordedCandidate {
     }
 
     private void put(String path, ObjectNode body) throws Exception {
-        var response =
-                api.send(
-                        api.to(path)
-                                .PUT(BodyPublishers.ofString(body.toString()))
-                                .header("Content-Type", "application/json"));
+        var response = api.send(
+                api.to(path).PUT(BodyPublishers.ofString(body.toString())).header("Content-Type", "application/json"));
         assertThat(response.statusCode()).as(path + ": " + response.body()).isIn(200, 204);
     }
 
@@ -199,9 +198,7 @@ public final class RecordedCandidate {
         send(session + "/ask", Map.of("item", at, "question", "0"));
         send(session + "/ask", Map.of("item", at, "text", "May I change the input?"));
         clock.pass(Duration.ofMinutes(4));
-        send(
-                session + "/approach",
-                Map.of("item", at, "text", "One pass with a map", "time", "n", "space", "n"));
+        send(session + "/approach", Map.of("item", at, "text", "One pass with a map", "time", "n", "space", "n"));
         send(
                 session + "/test",
                 Map.of(
@@ -229,8 +226,7 @@ public final class RecordedCandidate {
     }
 
     /// Chooses a grade for each criterion that the page asks about.
-    void grade(String page, String action, Map<String, String> fields, String... grades)
-            throws Exception {
+    void grade(String page, String action, Map<String, String> fields, String... grades) throws Exception {
         Map<String, String> form = new TreeMap<>(fields);
         Pattern.compile("name=\"(grade\\.[a-z-]+)\"")
                 .matcher(get(page))

@@ -39,42 +39,32 @@ final class RecordedJson {
             return Stream.empty();
         }
         if (now.getNodeType() != recorded.getNodeType()) {
-            return Stream.of(
-                    place + " was " + recorded.getNodeType() + " and is " + now.getNodeType());
+            return Stream.of(place + " was " + recorded.getNodeType() + " and is " + now.getNodeType());
         }
         if (recorded.isArray()) {
             return recorded.valueStream()
                     .filter(_ -> !now.isEmpty())
-                    .filter(old ->
-                            now.valueStream()
-                                    .noneMatch(
-                                            each -> lostFields("", old, each).findAny().isEmpty()))
+                    .filter(old -> now.valueStream()
+                            .noneMatch(
+                                    each -> lostFields("", old, each).findAny().isEmpty()))
                     .flatMap(old -> lostFields(place + "[]", old, now.get(0)))
                     .distinct();
         }
         return recorded.propertyStream()
-                .flatMap(field ->
-                        lostFields(
-                                place + "/" + field.getKey(),
-                                field.getValue(),
-                                now.path(field.getKey())));
+                .flatMap(field -> lostFields(place + "/" + field.getKey(), field.getValue(), now.path(field.getKey())));
     }
 
     private void compare(String place, JsonNode recorded, JsonNode now) {
         if (recorded.isObject() && now.isObject()) {
             recorded.properties()
-                    .forEach(field ->
-                            compare(
-                                    place + "/" + field.getKey(),
-                                    field.getValue(),
-                                    now.path(field.getKey())));
+                    .forEach(
+                            field -> compare(place + "/" + field.getKey(), field.getValue(), now.path(field.getKey())));
         } else if (recorded.isArray() && now.isArray() && recorded.size() == now.size()) {
             for (int i = 0; i < recorded.size(); i++) {
                 compare(place + "/" + i, recorded.get(i), now.get(i));
             }
         } else if (!isSame(recorded, now)) {
-            differences.add(
-                    place + " was " + recorded + (now.isMissingNode() ? "" : " and is " + now));
+            differences.add(place + " was " + recorded + (now.isMissingNode() ? "" : " and is " + now));
         }
     }
 

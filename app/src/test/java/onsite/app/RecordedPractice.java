@@ -76,10 +76,7 @@ final class RecordedPractice {
     static String run(Path home, String... words) {
         var out = new ByteArrayOutputStream();
         var surroundings =
-                surroundings(
-                        home,
-                        Clock.fixed(MOMENT, ZONE),
-                        new PrintStream(out, true, StandardCharsets.UTF_8));
+                surroundings(home, Clock.fixed(MOMENT, ZONE), new PrintStream(out, true, StandardCharsets.UTF_8));
         assertThat(Program.run(surroundings, port -> 1, words))
                 .as(String.join(" ", words))
                 .isZero();
@@ -120,9 +117,7 @@ final class RecordedPractice {
             var history = practice.history(started, MOMENT);
             var remembered = practice.now();
             Map<String, Memory> memories = new HashMap<>();
-            remembered
-                    .exercises()
-                    .forEach((id, known) -> memories.put(id.shortText(), known.memory()));
+            remembered.exercises().forEach((id, known) -> memories.put(id.shortText(), known.memory()));
             return "Started on "
                     + history.startedOn()
                     + "\n"
@@ -162,20 +157,17 @@ final class RecordedPractice {
         var surroundings = surroundings(home, Clock.fixed(MOMENT, ZONE), System.out);
         var pages = new StringBuilder();
         try (Server server = Server.start(surroundings, 0);
-                HttpClient client =
-                        HttpClient.newBuilder()
-                                .followRedirects(HttpClient.Redirect.NORMAL)
-                                .build()) {
+                HttpClient client = HttpClient.newBuilder()
+                        .followRedirects(HttpClient.Redirect.NORMAL)
+                        .build()) {
             for (String address : Files.readAllLines(ADDRESSES)) {
-                var request =
-                        HttpRequest.newBuilder(URI.create(server.address() + address))
-                                .header("Accept", "text/html, application/json")
-                                .header("Authorization", server.token().authorization());
+                var request = HttpRequest.newBuilder(URI.create(server.address() + address))
+                        .header("Accept", "text/html, application/json")
+                        .header("Authorization", server.token().authorization());
                 var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
                 String body = response.body().replace(server.address(), "");
                 pages.append("=== ").append(address).append('\n');
-                pages.append(
-                        body.startsWith("{") ? JSON.readTree(body).toPrettyString() : text(body));
+                pages.append(body.startsWith("{") ? JSON.readTree(body).toPrettyString() : text(body));
                 pages.append("\n\n");
             }
         }

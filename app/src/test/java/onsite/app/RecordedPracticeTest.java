@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RecordedPracticeTest {
     private static final TimeZone ZONE = TimeZone.getDefault();
 
-    @TempDir private Path temp;
+    @TempDir
+    private Path temp;
 
     @BeforeAll
     static void beginDaysAsRecorded() {

@@ -29,8 +29,7 @@ record RecordedVersion(int format) {
     static final Clock MORNING = Clock.fixed(Instant.parse("2026-12-10T08:00:00Z"), ZoneOffset.UTC);
 
     private static final Path RECORDED = Path.of("src/test/recorded").toAbsolutePath();
-    private static final String MONTHS =
-            "\\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\\b";
+    private static final String MONTHS = "\\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\\b";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Where people find the facts.
@@ -112,13 +111,7 @@ record RecordedVersion(int format) {
 
     static Ran ran(Path home, Path content, String... words) {
         return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                content,
-                Optional.empty(),
-                MORNING,
-                port -> port,
-                words);
+                Map.of("ONSITE_HOME", home.toString()), home, content, Optional.empty(), MORNING, port -> port, words);
     }
 
     static Surroundings surroundings(Path home, Path content) {
@@ -135,8 +128,7 @@ record RecordedVersion(int format) {
     /// What a reader sees of a page, and what is in its forms. Short names of months, so that a
     /// date is the same everywhere.
     static String readable(String html) {
-        return RecordedPractice.text(
-                        html.replaceAll("<input[^>]* value=\"([^\"]*)\"[^>]*>", "\n$1\n"))
+        return RecordedPractice.text(html.replaceAll("<input[^>]* value=\"([^\"]*)\"[^>]*>", "\n$1\n"))
                 .replaceAll(MONTHS, "$1")
                 .replaceAll("\\s+", " ");
     }

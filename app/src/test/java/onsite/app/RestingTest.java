@@ -7,13 +7,10 @@ import org.junit.jupiter.api.Test;
 class RestingTest {
     private long collections;
     private int releases;
-    private final Resting resting =
-            new Resting(
-                    () -> collections,
-                    () -> {
-                        releases++;
-                        collections += 2;
-                    });
+    private final Resting resting = new Resting(() -> collections, () -> {
+        releases++;
+        collections += 2;
+    });
 
     private void work() {
         collections++;

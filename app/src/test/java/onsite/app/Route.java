@@ -17,21 +17,18 @@ record Route(String method, String path, Set<? extends RouteRole> access) {
     /// Those that only read come first.
     static List<Route> all(Server server) {
         InternalRouter router = server.web().router();
-        Stream<Route> http =
-                router.allHttpHandlers().stream()
-                        .map(parsed -> parsed.endpoint)
-                        .filter(each -> each.method.isHttpMethod())
-                        .map(each ->
-                                new Route(
-                                        each.method.name(),
-                                        each.path,
-                                        Optional.ofNullable(each.metadata(Roles.class))
-                                                .map(Roles::getRoles)
-                                                .orElse(Set.of())));
-        Stream<Route> sockets =
-                router.allWsHandlers().stream()
-                        .filter(each -> each.getType() == WsHandlerType.WEBSOCKET)
-                        .map(each -> new Route("WS", each.getPath(), each.getRoles()));
+        Stream<Route> http = router.allHttpHandlers().stream()
+                .map(parsed -> parsed.endpoint)
+                .filter(each -> each.method.isHttpMethod())
+                .map(each -> new Route(
+                        each.method.name(),
+                        each.path,
+                        Optional.ofNullable(each.metadata(Roles.class))
+                                .map(Roles::getRoles)
+                                .orElse(Set.of())));
+        Stream<Route> sockets = router.allWsHandlers().stream()
+                .filter(each -> each.getType() == WsHandlerType.WEBSOCKET)
+                .map(each -> new Route("WS", each.getPath(), each.getRoles()));
         return Stream.concat(http, sockets)
                 .sorted(Comparator.comparing(route -> !route.reads()))
                 .toList();

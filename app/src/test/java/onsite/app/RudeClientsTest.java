@@ -42,7 +42,9 @@ import org.slf4j.LoggerFactory;
 class RudeClientsTest {
     private static final int SUBMISSIONS = 150;
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
     private static ApiClient api;
 
@@ -78,11 +80,8 @@ class RudeClientsTest {
         var socket = new Socket(address.getHost(), address.getPort());
         socket.setReceiveBufferSize(4096);
         socket.getOutputStream()
-                .write(
-                        ("GET "
-                                        + path
-                                        + " HTTP/1.1\r\nHost: localhost\r\nAccept: text/html\r\n\r\n")
-                                .getBytes(StandardCharsets.US_ASCII));
+                .write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nAccept: text/html\r\n\r\n")
+                        .getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
 
@@ -111,12 +110,9 @@ class RudeClientsTest {
                 assertThat(page.getInputStream().read()).isEqualTo('H');
                 leave(page);
             }
-            String id =
-                    json(api.post(
-                                    "/api/v1/submissions?wait=false",
-                                    body("two-sum", "python", SOLUTION)))
-                            .get("id")
-                            .textValue();
+            String id = json(api.post("/api/v1/submissions?wait=false", body("two-sum", "python", SOLUTION)))
+                    .get("id")
+                    .textValue();
             Socket events = asking("/api/v1/submissions/" + id + "/events");
             assertThat(events.getInputStream().read()).isEqualTo('H');
             leave(events);
@@ -142,10 +138,7 @@ class RudeClientsTest {
     void aMultipartRequestIsRefusedWithASentence(String type) throws Exception {
         for (String path : new String[] {"/day/wins", "/applications", "/api/v1/submissions"}) {
             for (String sent : new String[] {"", "--x\r\nnonsense", "--x\r\nContent-Disposition"}) {
-                var request =
-                        api.to(path)
-                                .header("Content-Type", type)
-                                .POST(BodyPublishers.ofString(sent));
+                var request = api.to(path).header("Content-Type", type).POST(BodyPublishers.ofString(sent));
                 assertProblem(api.send(request), 400, "doesn't read multipart requests");
             }
         }

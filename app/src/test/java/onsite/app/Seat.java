@@ -106,8 +106,7 @@ record Seat(ApiClient api, String path) {
         volatile boolean reads = true;
 
         @Override
-        public @Nullable CompletionStage<?> onText(
-                WebSocket from, CharSequence data, boolean last) {
+        public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
             part.append(data);
             if (last) {
                 coming.add(part.toString());
@@ -121,7 +120,10 @@ record Seat(ApiClient api, String path) {
 
         @Override
         public @Nullable CompletionStage<?> onClose(WebSocket from, int status, String reason) {
-            coming.add(JSON.createObjectNode().put("type", "closed").put("why", reason).toString());
+            coming.add(JSON.createObjectNode()
+                    .put("type", "closed")
+                    .put("why", reason)
+                    .toString());
             return null;
         }
 
@@ -152,7 +154,9 @@ record Seat(ApiClient api, String path) {
                 now = Change.of(edit.path("changes")).apply(now);
             }
             var push = JSON.createObjectNode().put("text", name).put("id", "written");
-            var part = push.put("n", edits.path("edits").size()).putArray("changes").addArray();
+            var part = push.put("n", edits.path("edits").size())
+                    .putArray("changes")
+                    .addArray();
             List.of(text.split("\n", -1)).forEach(part.add(now.length())::add);
             sendText(push.toString());
             await("edits");

@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Timeout(180)
 class ServerGuardTest {
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
     private static ApiClient api;
 
@@ -43,17 +45,9 @@ class ServerGuardTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "evil.example",
-                "evil.example:7373",
-                "127.0.0.1.evil.example",
-                "localhost.evil",
-                ""
-            })
+    @ValueSource(strings = {"evil.example", "evil.example:7373", "127.0.0.1.evil.example", "localhost.evil", ""})
     void anotherHostsNameIsNotServed(String host) throws Exception {
-        assertThat(raw("GET /api/v1/problems HTTP/1.1\r\nHost: " + host))
-                .contains(host.isEmpty() ? " 4" : " 421 ");
+        assertThat(raw("GET /api/v1/problems HTTP/1.1\r\nHost: " + host)).contains(host.isEmpty() ? " 4" : " 421 ");
     }
 
     @ParameterizedTest
@@ -67,11 +61,8 @@ class ServerGuardTest {
         URI address = URI.create(server.address());
         try (var socket = new Socket(address.getHost(), address.getPort())) {
             socket.getOutputStream()
-                    .write(
-                            (head + "\r\nConnection: close\r\n\r\n")
-                                    .getBytes(StandardCharsets.US_ASCII));
-            String answer =
-                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                    .write((head + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return answer.lines().findFirst().orElse("");
         }
     }
@@ -80,26 +71,23 @@ class ServerGuardTest {
     void aForeignPageChangesNothing() throws Exception {
         String body = body("two-sum", "python", SOLUTION);
         assertProblem(
-                api.send(
-                        api.to("/api/v1/submissions")
-                                .POST(BodyPublishers.ofString(body))
-                                .header("Origin", "https://evil.example")),
+                api.send(api.to("/api/v1/submissions")
+                        .POST(BodyPublishers.ofString(body))
+                        .header("Origin", "https://evil.example")),
                 403,
                 "https://evil.example");
         for (String site : List.of("cross-site", "same-site")) {
             assertProblem(
-                    api.send(
-                            api.to("/api/v1/submissions")
-                                    .POST(BodyPublishers.ofString(body))
-                                    .header("Sec-Fetch-Site", site)),
+                    api.send(api.to("/api/v1/submissions")
+                            .POST(BodyPublishers.ofString(body))
+                            .header("Sec-Fetch-Site", site)),
                     403,
                     "own pages");
         }
         assertProblem(
-                api.send(
-                        api.to("/api/v1/drafts/two-sum/java")
-                                .PUT(BodyPublishers.ofString("{}"))
-                                .header("Origin", "null")),
+                api.send(api.to("/api/v1/drafts/two-sum/java")
+                        .PUT(BodyPublishers.ofString("{}"))
+                        .header("Origin", "null")),
                 403,
                 "own pages");
     }
@@ -116,24 +104,21 @@ class ServerGuardTest {
         "none,       navigate, document, /problems,    200",
         "same-origin, cors,    empty,    /api/v1/problems, 200",
     })
-    void aForeignPageMayLinkButNotLoad(
-            String site, String mode, String destination, String path, int status)
+    void aForeignPageMayLinkButNotLoad(String site, String mode, String destination, String path, int status)
             throws Exception {
-        var request =
-                api.to(path)
-                        .header("Sec-Fetch-Site", site)
-                        .header("Sec-Fetch-Mode", mode)
-                        .header("Sec-Fetch-Dest", destination);
+        var request = api.to(path)
+                .header("Sec-Fetch-Site", site)
+                .header("Sec-Fetch-Mode", mode)
+                .header("Sec-Fetch-Dest", destination);
         assertThat(api.send(request).statusCode()).isEqualTo(status);
     }
 
     @Test
     void ourOwnPageMayChange() throws Exception {
         String draft = "{\"source\":\"x\"}";
-        var own =
-                api.to("/api/v1/drafts/two-sum/java")
-                        .PUT(BodyPublishers.ofString(draft))
-                        .header("Origin", server.address());
+        var own = api.to("/api/v1/drafts/two-sum/java")
+                .PUT(BodyPublishers.ofString(draft))
+                .header("Origin", server.address());
         assertThat(api.send(own).statusCode()).isEqualTo(204);
         assertThat(api.send(own.header("Sec-Fetch-Site", "same-origin")).statusCode())
                 .isEqualTo(204);
@@ -142,11 +127,10 @@ class ServerGuardTest {
     @Test
     void everyAnswerIsGuardedByHeadersWithANonceOfItsOwn() throws Exception {
         var first = api.get("/").headers().firstValue("Content-Security-Policy").orElse("");
-        var second =
-                api.get("/api/v1/no-such")
-                        .headers()
-                        .firstValue("Content-Security-Policy")
-                        .orElse("");
+        var second = api.get("/api/v1/no-such")
+                .headers()
+                .firstValue("Content-Security-Policy")
+                .orElse("");
 
         assertThat(first)
                 .contains("default-src 'none'", "frame-ancestors 'none'")

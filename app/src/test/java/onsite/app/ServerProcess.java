@@ -20,8 +20,7 @@ record ServerProcess(Process process, String address) implements AutoCloseable {
     }
 
     /// @param options for the JVM; they override the usual ones
-    static ServerProcess start(Path home, List<String> wrapper, List<String> options)
-            throws IOException {
+    static ServerProcess start(Path home, List<String> wrapper, List<String> options) throws IOException {
         var builder = command(home, wrapper, options, "serve", "--port", "0");
         Process process = builder.start();
         BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
@@ -30,8 +29,7 @@ record ServerProcess(Process process, String address) implements AutoCloseable {
         return new ServerProcess(process, line.split(" ")[3]);
     }
 
-    static ProcessBuilder command(
-            Path home, List<String> wrapper, List<String> options, String... words) {
+    static ProcessBuilder command(Path home, List<String> wrapper, List<String> options, String... words) {
         List<String> command = new ArrayList<>(wrapper);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));

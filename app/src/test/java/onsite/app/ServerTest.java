@@ -38,15 +38,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 class ServerTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String WRONG =
-            """
+    private static final String WRONG = """
             class Solution:
                 def two_sum(self, nums, target):
                     print('hello')
                     return [0, 1]
             """;
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
     private static ApiClient api;
 
@@ -128,18 +129,14 @@ class ServerTest {
                 422,
                 "'n!' isn't a complexity that Onsite knows. Use one of 1, log n, n, n log n,");
         assertProblem(
-                api.send(
-                        api.to("/api/v1/drafts/two-sum/java")
-                                .PUT(
-                                        BodyPublishers.ofString(
-                                                "{\"source\":\"\",\"complexity\":\"quick\"}"))),
+                api.send(api.to("/api/v1/drafts/two-sum/java")
+                        .PUT(BodyPublishers.ofString("{\"source\":\"\",\"complexity\":\"quick\"}"))),
                 422,
                 "'quick' isn't a complexity");
         assertProblem(
                 api.post(
                         "/api/v1/submissions",
-                        body("two-sum", "python", SOLUTION)
-                                .replaceFirst("}$", ",\"complexity\":7}")),
+                        body("two-sum", "python", SOLUTION).replaceFirst("}$", ",\"complexity\":7}")),
                 422,
                 "needs a string in the field 'complexity'");
     }
@@ -156,32 +153,28 @@ class ServerTest {
 
     @Test
     void withoutWaitingTheEventsTellTheVerdict() throws Exception {
-        var response =
-                api.post("/api/v1/submissions?wait=false", body("two-sum", "python", SOLUTION));
+        var response = api.post("/api/v1/submissions?wait=false", body("two-sum", "python", SOLUTION));
         assertThat(response.statusCode()).isEqualTo(202);
         String id = json(response).get("id").textValue();
         assertThat(response.headers().firstValue("Location")).contains("/api/v1/submissions/" + id);
 
         var events = api.lines(json(response).get("events").textValue());
-        assertThat(events.headers().firstValue("Content-Type").orElse(""))
-                .startsWith("text/event-stream");
+        assertThat(events.headers().firstValue("Content-Type").orElse("")).startsWith("text/event-stream");
         List<String> lines = events.body().toList();
         List<String> names = named(lines, "event: ").toList();
         assertThat(names).startsWith("queued").endsWith("verdict");
-        assertThat(
-                        JSON.readTree(named(lines, "data: ").toList().getLast())
-                                .get("verdict")
-                                .textValue())
+        assertThat(JSON.readTree(named(lines, "data: ").toList().getLast())
+                        .get("verdict")
+                        .textValue())
                 .isEqualTo("AC");
 
-        Stream<String> again = api.lines("/api/v1/submissions/" + id + "/events").body();
+        Stream<String> again =
+                api.lines("/api/v1/submissions/" + id + "/events").body();
         assertThat(named(again.toList(), "event: ")).containsExactly("verdict");
     }
 
     private static Stream<String> named(List<String> lines, String field) {
-        return lines.stream()
-                .filter(line -> line.startsWith(field))
-                .map(line -> line.substring(field.length()));
+        return lines.stream().filter(line -> line.startsWith(field)).map(line -> line.substring(field.length()));
     }
 
     @Test
@@ -196,12 +189,11 @@ class ServerTest {
 
     @Test
     void aRunOnOnesOwnInputsAnswersEach() throws Exception {
-        var request =
-                JSON.createObjectNode()
-                        .put("problem", "two-sum")
-                        .put("language", "python")
-                        .put("source", SOLUTION)
-                        .put("inputs", "nums = [5,5]\ntarget = 10\n\nnums = [1,2,3]\ntarget = 5\n");
+        var request = JSON.createObjectNode()
+                .put("problem", "two-sum")
+                .put("language", "python")
+                .put("source", SOLUTION)
+                .put("inputs", "nums = [5,5]\ntarget = 10\n\nnums = [1,2,3]\ntarget = 5\n");
 
         JsonNode verdict = json(api.post("/api/v1/runs", request.toString()));
 
@@ -211,17 +203,13 @@ class ServerTest {
 
     @Test
     void anInputThatDoesNotFitIsRefusedWithAnExample() throws Exception {
-        var request =
-                JSON.createObjectNode()
-                        .put("problem", "two-sum")
-                        .put("language", "python")
-                        .put("source", SOLUTION)
-                        .put("inputs", "nums = [5,5]\ntarget = ten");
+        var request = JSON.createObjectNode()
+                .put("problem", "two-sum")
+                .put("language", "python")
+                .put("source", SOLUTION)
+                .put("inputs", "nums = [5,5]\ntarget = ten");
 
-        assertProblem(
-                api.post("/api/v1/runs", request.toString()),
-                422,
-                "expected int for target, as in target = ");
+        assertProblem(api.post("/api/v1/runs", request.toString()), 422, "expected int for target, as in target = ");
         request.put("inputs", "nums = [1,2]\ntarget = 90");
         assertThat(api.post("/api/v1/runs", request.toString()).statusCode()).isEqualTo(422);
     }
@@ -229,12 +217,12 @@ class ServerTest {
     @Test
     void anEarlierVersionShowsTheVerdictThatItGot() throws Exception {
         api.post("/api/v1/submissions", body("two-sum", "python", WRONG));
-        var draft =
-                JSON.createObjectNode().put("source", "pass").put("writer", "one").put("edit", 1);
+        var draft = JSON.createObjectNode()
+                .put("source", "pass")
+                .put("writer", "one")
+                .put("edit", 1);
         draft.putArray("before").addObject().put("source", WRONG);
-        api.send(
-                api.to("/api/v1/drafts/two-sum/python")
-                        .PUT(BodyPublishers.ofString(draft.toString())));
+        api.send(api.to("/api/v1/drafts/two-sum/python").PUT(BodyPublishers.ofString(draft.toString())));
 
         JsonNode earlier = json(api.get("/api/v1/drafts/two-sum/python/earlier"));
         assertThat(earlier.at("/earlier/0/verdictLabel").textValue()).isEqualTo("Wrong Answer");
@@ -245,26 +233,15 @@ class ServerTest {
         String path = "/api/v1/drafts/two-sum/go";
         assertProblem(api.get(path), 404, "no draft of two-sum in go");
 
-        var put =
-                api.send(
-                        api.to(path)
-                                .PUT(BodyPublishers.ofString("{\"source\":\"package solution\"}")));
+        var put = api.send(api.to(path).PUT(BodyPublishers.ofString("{\"source\":\"package solution\"}")));
         assertThat(put.statusCode()).isEqualTo(204);
         assertThat(json(api.get(path)).get("source").textValue()).isEqualTo("package solution");
         assertThat(json(api.get(path)).has("complexity")).isFalse();
-        api.send(
-                api.to(path)
-                        .PUT(
-                                BodyPublishers.ofString(
-                                        "{\"source\":\"package s\",\"complexity\":\"n log n\"}")));
+        api.send(api.to(path).PUT(BodyPublishers.ofString("{\"source\":\"package s\",\"complexity\":\"n log n\"}")));
         assertThat(json(api.get(path)).get("complexity").textValue()).isEqualTo("n log n");
         assertProblem(api.get("/api/v1/drafts/two-sum/cobol"), 422, "java, python or go");
         assertProblem(
-                api.send(
-                        api.to(path)
-                                .PUT(
-                                        BodyPublishers.ofString(
-                                                "{\"source\":\"x\",\"writer\":\"me\"}"))),
+                api.send(api.to(path).PUT(BodyPublishers.ofString("{\"source\":\"x\",\"writer\":\"me\"}"))),
                 400,
                 "also needs 'edit'");
     }
@@ -279,20 +256,15 @@ class ServerTest {
         JsonNode earlier = json(api.get("/api/v1/drafts/bit-count/go/earlier")).get("earlier");
         assertThat(earlier.findValuesAsText("source")).containsExactly("a");
         assertProblem(
-                api.send(
-                        api.to("/api/v1/drafts/bit-count/go")
-                                .PUT(
-                                        BodyPublishers.ofString(
-                                                "{\"source\":\"" + "x".repeat(300_000) + "\"}"))),
+                api.send(api.to("/api/v1/drafts/bit-count/go")
+                        .PUT(BodyPublishers.ofString("{\"source\":\"" + "x".repeat(300_000) + "\"}"))),
                 413,
                 "larger than 256 KB");
     }
 
     private static JsonNode saved(String body) throws Exception {
         return json(
-                api.send(
-                        api.to("/api/v1/drafts/bit-count/go")
-                                .PUT(BodyPublishers.ofString(body.replace('\'', '"')))));
+                api.send(api.to("/api/v1/drafts/bit-count/go").PUT(BodyPublishers.ofString(body.replace('\'', '"')))));
     }
 
     @Test
@@ -329,14 +301,11 @@ class ServerTest {
         assertProblem(api.get("/api/v1/problems/tow-sum"), 404, "did you mean two-sum?");
         assertProblem(api.get("/api/v1/problems/Two%20Sum"), 404, "There's no problem called");
         assertProblem(api.get("/api/v1/submissions/nonsense"), 404, "no submission 'nonsense'");
-        assertProblem(
-                api.get("/api/v1/submissions/" + "0".repeat(26) + "/events"), 404, "no submission");
+        assertProblem(api.get("/api/v1/submissions/" + "0".repeat(26) + "/events"), 404, "no submission");
         assertProblem(api.get("/api/v1/no-such"), 404, "nothing at /api/v1/no-such");
         assertProblem(api.send(api.to("/api/v1/problems").DELETE()), 405, "DELETE");
-        assertProblem(
-                api.post("/api/v1/submissions", body("no-such", "java", "x")), 404, "'no-such'");
-        assertProblem(
-                api.post("/api/v1/submissions", body("two-sum", "cobol", "x")), 422, "'cobol'");
+        assertProblem(api.post("/api/v1/submissions", body("no-such", "java", "x")), 404, "'no-such'");
+        assertProblem(api.post("/api/v1/submissions", body("two-sum", "cobol", "x")), 422, "'cobol'");
     }
 
     @ParameterizedTest
@@ -348,23 +317,15 @@ class ServerTest {
     @Test
     void whatIsNoSubmissionIsRefused() throws Exception {
         assertProblem(api.post("/api/v1/submissions", "[1]"), 400, "must be a JSON object");
-        assertProblem(
-                api.post("/api/v1/submissions", "{\"problem\":\"two-sum\"}"), 422, "'language'");
-        assertProblem(
-                api.post("/api/v1/submissions", body("two-sum", "java", " \n")), 422, "empty");
-        assertProblem(
-                api.post("/api/v1/submissions", body("two-sum", "java", "a\0b")), 422, "binary");
+        assertProblem(api.post("/api/v1/submissions", "{\"problem\":\"two-sum\"}"), 422, "'language'");
+        assertProblem(api.post("/api/v1/submissions", body("two-sum", "java", " \n")), 422, "empty");
+        assertProblem(api.post("/api/v1/submissions", body("two-sum", "java", "a\0b")), 422, "binary");
         String files = "{\"problem\":\"two-sum\",\"language\":\"java\",\"files\":{\"../x\":\"y\"}}";
         assertProblem(api.post("/api/v1/submissions", files), 422, "'../x'");
         assertProblem(
-                api.post("/api/v1/submissions", body("two-sum", "java", "x".repeat(300_000))),
-                422,
-                "300000 bytes");
+                api.post("/api/v1/submissions", body("two-sum", "java", "x".repeat(300_000))), 422, "300000 bytes");
         byte[] noise = {(byte) 0xff, (byte) 0xfe, 0, 1};
-        assertProblem(
-                api.send(api.to("/api/v1/submissions").POST(BodyPublishers.ofByteArray(noise))),
-                400,
-                "binary");
+        assertProblem(api.send(api.to("/api/v1/submissions").POST(BodyPublishers.ofByteArray(noise))), 400, "binary");
     }
 
     @Test
@@ -372,9 +333,8 @@ class ServerTest {
         String large = body("two-sum", "java", "x".repeat(10_000_000));
 
         assertProblem(api.post("/api/v1/submissions", large), 413, "512 KiB");
-        var chunked =
-                BodyPublishers.ofInputStream(() ->
-                        new java.io.ByteArrayInputStream(large.getBytes(StandardCharsets.UTF_8)));
+        var chunked = BodyPublishers.ofInputStream(
+                () -> new java.io.ByteArrayInputStream(large.getBytes(StandardCharsets.UTF_8)));
         assertProblem(api.send(api.to("/api/v1/submissions").POST(chunked)), 413, "512 KiB");
     }
 

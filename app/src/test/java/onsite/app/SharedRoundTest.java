@@ -39,7 +39,9 @@ class SharedRoundTest {
     private static final RecordedCandidate.MovedClock CLOCK = new RecordedCandidate.MovedClock();
     private static final String NOTE = "Needed a nudge";
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Surroundings surroundings;
     private static Server server;
 
@@ -48,15 +50,8 @@ class SharedRoundTest {
         Surroundings usual = ServerTest.surroundings(home, System.err);
         Map<String, String> environment = new HashMap<>(usual.environment());
         environment.put(LocalNetwork.VARIABLE, "127.0.0.1");
-        surroundings =
-                new Surroundings(
-                        usual.terminal(),
-                        environment,
-                        home,
-                        usual.content(),
-                        usual.snapshot(),
-                        CLOCK,
-                        usual.features());
+        surroundings = new Surroundings(
+                usual.terminal(), environment, home, usual.content(), usual.snapshot(), CLOCK, usual.features());
         server = Server.start(surroundings, 0);
     }
 
@@ -96,7 +91,10 @@ class SharedRoundTest {
         // The answer to the first press may get lost.
         String secret = "s".repeat(26);
         preview.does("", "name", "<b>Jonas", "secret", secret);
-        assertThat(preview.post("", "name", "Jonas", "secret", secret).headers().map().toString())
+        assertThat(preview.post("", "name", "Jonas", "secret", secret)
+                        .headers()
+                        .map()
+                        .toString())
                 .contains("onsite-seat=" + secret, "Path=" + preview.path(), "HttpOnly");
 
         assertThat(host.page()).contains("Interview with &lt;b&gt;Jonas");
@@ -159,7 +157,8 @@ class SharedRoundTest {
 
     private static void keepSecrets(Seat candidate, Seat interviewer) throws Exception {
         var content = surroundings.everything();
-        Interview script = content.catalog().problem(new Slug("two-sum")).orElseThrow().interview();
+        Interview script =
+                content.catalog().problem(new Slug("two-sum")).orElseThrow().interview();
         List<String> secrets = new ArrayList<>(List.of("role=\"timer\"", "name=\"grade."));
         Stream.of(
                         script.hints().stream(),
@@ -189,10 +188,10 @@ class SharedRoundTest {
 
         interviewer.does("/show", "what", "hint", "index", "0");
         interviewer.does("/show", "what", "follow-up", "index", "0");
-        List<String> shown =
-                Stream.of(script.hints().getFirst(), script.followUps().getFirst().question())
-                        .map(text -> Markdown.render(text).text())
-                        .toList();
+        List<String> shown = Stream.of(
+                        script.hints().getFirst(), script.followUps().getFirst().question())
+                .map(text -> Markdown.render(text).text())
+                .toList();
         secrets.removeAll(shown);
         assertThat(candidate.page()).contains(shown).doesNotContain(secrets);
 
@@ -212,17 +211,17 @@ class SharedRoundTest {
             line.write("go", "abc");
             line.send("{'text': 'go', 'since': 0}").await("refused");
         }
-        for (String nonsense :
-                List.of(
-                        "nonsense",
-                        "{'text': 'drawing', 'since': 0}",
-                        "{'text': 'go', 'since': -1}",
-                        "{'text': 'go', 'n': 2, 'anchor': 'a', 'head': 0}",
-                        "{'text': 'go', 'n': 2, 'changes': [3]}",
-                        "{'text': 'go', 'n': 9, 'id': 'e', 'changes': [3, [0, 'x']]}",
-                        "{'text': 'go', 'n': 2, 'id': 'e', 'changes': [9, [0, 'x']]}")) {
+        for (String nonsense : List.of(
+                "nonsense",
+                "{'text': 'drawing', 'since': 0}",
+                "{'text': 'go', 'since': -1}",
+                "{'text': 'go', 'n': 2, 'anchor': 'a', 'head': 0}",
+                "{'text': 'go', 'n': 2, 'changes': [3]}",
+                "{'text': 'go', 'n': 9, 'id': 'e', 'changes': [3, [0, 'x']]}",
+                "{'text': 'go', 'n': 2, 'id': 'e', 'changes': [9, [0, 'x']]}")) {
             try (Seat.Line line = host.connect()) {
-                assertThat(line.send(nonsense).await("refused").path("why").asText()).endsWith(".");
+                assertThat(line.send(nonsense).await("refused").path("why").asText())
+                        .endsWith(".");
             }
         }
         host.does("/language", "language", "go");
@@ -242,15 +241,17 @@ class SharedRoundTest {
             text = Change.of(first.at("/edits/0/changes")).apply("");
         }
         text = host.post("/draw", "text", text, "part", "load-balancer").body();
-        text = friend.post("/draw", "text", text, "part", "cache", "from", "balancer").body();
+        text = friend.post("/draw", "text", text, "part", "cache", "from", "balancer")
+                .body();
 
         assertThat(text).startsWith("# Requirements").contains("\n  cache:\n");
         assertThat(host.post("/picture", "text", text).body()).contains(">Balancer<", ">Cache<");
         assertThat(host.post("/picture", "text", text + "]: [").body()).contains("data-broken");
         String tangle = "components: {a: {calls: [" + "b, ".repeat(300) + "b]}, b: {}}";
-        assertThat(host.post("/picture", "text", tangle).body())
-                .contains("up to 300 parts and arrows");
-        assertThat(Canvas.of(tangle, "", Map.of()).lines()).as("in the simulator").isEmpty();
+        assertThat(host.post("/picture", "text", tangle).body()).contains("up to 300 parts and arrows");
+        assertThat(Canvas.of(tangle, "", Map.of()).lines())
+                .as("in the simulator")
+                .isEmpty();
         assertProblem(host.post("/run", "language", "go"), 422, "coding round");
     }
 
@@ -271,15 +272,14 @@ class SharedRoundTest {
         Matcher style = Pattern.compile("/assets/[^\"]+css").matcher(friend.page());
         assertThat(style.find()).isTrue();
         assertThat(friend.api().get(style.group()).statusCode()).isEqualTo(200);
-        for (String path :
-                List.of(
-                        "/",
-                        "/today",
-                        "/api/problems",
-                        "/metrics",
-                        "/together",
-                        host.path(),
-                        other.stranger(door).path())) {
+        for (String path : List.of(
+                "/",
+                "/today",
+                "/api/problems",
+                "/metrics",
+                "/together",
+                host.path(),
+                other.stranger(door).path())) {
             assertThat(friend.api().get(path).statusCode()).as(path).isEqualTo(404);
         }
         assertThat(friend.post("/network", "address", "127.0.0.1").statusCode()).isEqualTo(404);
@@ -315,8 +315,7 @@ class SharedRoundTest {
     @Test
     void twoServersServeOneRoundAndOneTakesOver(@TempDir Path homes) throws Exception {
         try (TestGroup first = TestGroup.start(homes.resolve("first"))) {
-            Seat host =
-                    Seat.host(first.signedIn("Ines"), "problem", "two-sum", "role", "interviewer");
+            Seat host = Seat.host(first.signedIn("Ines"), "problem", "two-sum", "role", "interviewer");
             assertShutOut(new Seat(first.signedIn("Mara"), host.path()), 404);
             assertShutOut(new Seat(first.nobody(), host.path()), 401);
             assertProblem(host.post("/network", "address", "127.0.0.1"), 403, "own computer");
@@ -367,10 +366,8 @@ class SharedRoundTest {
                 var first = typing.send("{'text': '" + text + "', 'since': 0}").await("edits");
                 int length = Change.of(first.at("/edits/0/changes")).after();
                 for (int n = 1; n <= 80 && host.page().contains("Jonas is here"); n++) {
-                    typing.send(
-                                    "{'text': '%s', 'n': %d, 'id': 'e', 'changes': [[%d, '%s']]}"
-                                            .formatted(
-                                                    text, n, length, "x".repeat(Change.LENGTH_MAX)))
+                    typing.send("{'text': '%s', 'n': %d, 'id': 'e', 'changes': [[%d, '%s']]}"
+                                    .formatted(text, n, length, "x".repeat(Change.LENGTH_MAX)))
                             .await("edits");
                     length = Change.LENGTH_MAX;
                     stuck.sayStillThere();

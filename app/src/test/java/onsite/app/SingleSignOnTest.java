@@ -31,21 +31,22 @@ class SingleSignOnTest {
     private static final String ADDRESS = "https://127.0.0.1";
     private static final MockOAuth2Server PROVIDER = new MockOAuth2Server();
 
-    @TempDir private static Path homes;
+    @TempDir
+    private static Path homes;
+
     private static TestGroup one;
     private static TestGroup other;
 
     @BeforeAll
     static void start() {
         PROVIDER.start(InetAddress.getLoopbackAddress(), 0);
-        var variables =
-                Map.of(
-                        "ONSITE_JUDGING", "no",
-                        "ONSITE_ADDRESS", ADDRESS,
-                        "ONSITE_OIDC_ISSUER", PROVIDER.issuerUrl("campus").toString(),
-                        "ONSITE_OIDC_CLIENT", "onsite",
-                        "ONSITE_OIDC_SECRET", "made up for this test",
-                        "ONSITE_OIDC_NAME", "your university account");
+        var variables = Map.of(
+                "ONSITE_JUDGING", "no",
+                "ONSITE_ADDRESS", ADDRESS,
+                "ONSITE_OIDC_ISSUER", PROVIDER.issuerUrl("campus").toString(),
+                "ONSITE_OIDC_CLIENT", "onsite",
+                "ONSITE_OIDC_SECRET", "made up for this test",
+                "ONSITE_OIDC_NAME", "your university account");
         one = TestGroup.start(homes.resolve("one"), variables, Clock.systemUTC());
         other = one.secondServer(homes.resolve("other"));
     }
@@ -63,8 +64,7 @@ class SingleSignOnTest {
 
     private static void expect(String subject, Map<String, Object> claims) {
         PROVIDER.enqueueCallback(
-                new DefaultOAuth2TokenCallback(
-                        "campus", subject, "JWT", List.of("onsite"), claims, 3600));
+                new DefaultOAuth2TokenCallback("campus", subject, "JWT", List.of("onsite"), claims, 3600));
     }
 
     /// A browser that the provider has sent back.
@@ -79,12 +79,11 @@ class SingleSignOnTest {
         var left = one.nobody().get("/sign-in/provider?" + query);
         String request = left.headers().firstValue("Location").orElseThrow();
         assertThat(request).contains("code_challenge_method=S256", "nonce=", "state=");
-        String back =
-                new ApiClient("")
-                        .get(change.apply(request))
-                        .headers()
-                        .firstValue("Location")
-                        .orElseThrow();
+        String back = new ApiClient("")
+                .get(change.apply(request))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
         assertThat(back).startsWith(ADDRESS + "/sign-in/callback?");
         return new Returning(cookie(left, "onsite-provider"), back.substring(ADDRESS.length()));
     }
@@ -95,8 +94,7 @@ class SingleSignOnTest {
 
     private static String cookie(HttpResponse<String> response, String name) {
         return response.headers().allValues("Set-Cookie").stream()
-                .filter(cookie ->
-                        cookie.startsWith("__Host-" + name + "=") && cookie.endsWith("; Secure"))
+                .filter(cookie -> cookie.startsWith("__Host-" + name + "=") && cookie.endsWith("; Secure"))
                 .map(cookie -> cookie.replaceFirst(";.*", ""))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no cookie after " + response.body()));
@@ -111,11 +109,9 @@ class SingleSignOnTest {
     @Test
     void peopleJoinByInvitationAndAreKnownByTheirSubjectAlone() throws Exception {
         String invitation = invitation();
-        assertThat(one.nobody().get("/join/" + invitation).body())
-                .contains("Continue with your university account");
+        assertThat(one.nobody().get("/join/" + invitation).body()).contains("Continue with your university account");
         expect("4711", Map.of("name", "Ines", "email", "ines@example.org"));
-        assertThat(account(leave("invitation=" + invitation).arrive()))
-                .contains("Ines", "a teacher");
+        assertThat(account(leave("invitation=" + invitation).arrive())).contains("Ines", "a teacher");
         assertThat(one.nobody().get("/join/" + invitation).statusCode()).isEqualTo(404);
 
         expect("4711", Map.of("name", "Renamed", "email", "new@example.org"));
@@ -136,41 +132,31 @@ class SingleSignOnTest {
         Returning mine = leave(query);
         Returning theirs = leave(query);
 
-        ApiClient.assertProblem(
-                new Returning(mine.cookie(), theirs.path()).arrive(), 400, "this browser");
+        ApiClient.assertProblem(new Returning(mine.cookie(), theirs.path()).arrive(), 400, "this browser");
         ApiClient.assertProblem(new Returning("a=b", theirs.path()).arrive(), 400, "this browser");
         ApiClient.assertProblem(
-                new Returning("__Host-onsite-provider=ICAgIA", theirs.path()).arrive(),
-                400,
-                "this browser");
+                new Returning("__Host-onsite-provider=ICAgIA", theirs.path()).arrive(), 400, "this browser");
         String theirCode = MembersTest.find("code=[^&]+", theirs.path());
-        assertThat(
-                        new Returning(
-                                        mine.cookie(),
-                                        mine.path().replaceFirst("code=[^&]+", theirCode))
-                                .arrive()
-                                .statusCode())
+        assertThat(new Returning(mine.cookie(), mine.path().replaceFirst("code=[^&]+", theirCode))
+                        .arrive()
+                        .statusCode())
                 .isEqualTo(502);
         ApiClient.assertProblem(
-                new Returning(mine.cookie(), mine.path().replace("code=", "error=")).arrive(),
-                403,
-                "canceled");
+                new Returning(mine.cookie(), mine.path().replace("code=", "error=")).arrive(), 403, "canceled");
         assertThat(one.store().members().all()).isEqualTo(before);
     }
 
     @Test
     void aTokenThatIsNotForThisSignInIsRefused() throws Exception {
         String query = "invitation=" + invitation();
-        assertThat(
-                        leave(query, request -> request.replace("nonce=", "nonce=x"))
-                                .arrive()
-                                .statusCode())
+        assertThat(leave(query, request -> request.replace("nonce=", "nonce=x"))
+                        .arrive()
+                        .statusCode())
                 .isEqualTo(502);
-        List<Map<String, Object>> wrong =
-                List.of(
-                        Map.of("aud", "another-client"),
-                        Map.of("iss", "https://elsewhere.example"),
-                        Map.of("iat", 9_000_000_000L));
+        List<Map<String, Object>> wrong = List.of(
+                Map.of("aud", "another-client"),
+                Map.of("iss", "https://elsewhere.example"),
+                Map.of("iat", 9_000_000_000L));
         for (Map<String, Object> claims : wrong) {
             expect("mallory", claims);
             assertThat(leave(query).arrive().statusCode()).as("%s", claims).isEqualTo(502);
@@ -181,20 +167,19 @@ class SingleSignOnTest {
 
     @Test
     void onlyTheGroupsOwnAddressIsServed() throws Exception {
-        var renamed = new ApiClient("http://localhost:" + URI.create(one.address()).getPort());
+        var renamed =
+                new ApiClient("http://localhost:" + URI.create(one.address()).getPort());
         ApiClient.assertProblem(renamed.get("/sign-in"), 421, "127.0.0.1");
         assertThat(renamed.get("/health").statusCode()).isEqualTo(200);
 
         var form = Map.of("email", "a@example.org", "password", "wrong");
-        assertThat(
-                        new ApiClient(one.address(), Map.of("Origin", ADDRESS))
-                                .form("/sign-in", form)
-                                .statusCode())
+        assertThat(new ApiClient(one.address(), Map.of("Origin", ADDRESS))
+                        .form("/sign-in", form)
+                        .statusCode())
                 .isEqualTo(422);
-        assertThat(
-                        new ApiClient(one.address(), Map.of("Origin", "http://127.0.0.1"))
-                                .form("/sign-in", form)
-                                .statusCode())
+        assertThat(new ApiClient(one.address(), Map.of("Origin", "http://127.0.0.1"))
+                        .form("/sign-in", form)
+                        .statusCode())
                 .isEqualTo(403);
     }
 }

@@ -31,7 +31,13 @@ public record SmallDisk(Path folder) implements AutoCloseable {
 
     private static boolean run(String... command) {
         try {
-            return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue() == 0;
+            return new ProcessBuilder(command)
+                            .inheritIO()
+                            .start()
+                            .onExit()
+                            .join()
+                            .exitValue()
+                    == 0;
         } catch (IOException e) {
             return false; // no such program
         }
@@ -42,9 +48,7 @@ public record SmallDisk(Path folder) implements AutoCloseable {
     /// @return the file that takes all the space
     public Path fill() throws IOException {
         Path filler = folder.resolve("filler");
-        try (OutputStream out =
-                Files.newOutputStream(
-                        filler, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (OutputStream out = Files.newOutputStream(filler, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             byte[] block = new byte[4096];
             while (true) {
                 out.write(block);

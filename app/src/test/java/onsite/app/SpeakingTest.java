@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SpeakingTest {
     private static final int SECOND = 32_000;
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private static String begin(ApiClient api) throws Exception {
         return api.form("/interview/two-sum", Map.of())
@@ -34,11 +35,9 @@ class SpeakingTest {
                 .replaceFirst(".*/", "");
     }
 
-    private static HttpResponse<String> sound(ApiClient api, String subject, Object at, int bytes)
-            throws Exception {
+    private static HttpResponse<String> sound(ApiClient api, String subject, Object at, int bytes) throws Exception {
         return api.send(
-                api.to("/speaking/" + subject + "/sound?at=" + at)
-                        .POST(BodyPublishers.ofByteArray(new byte[bytes])));
+                api.to("/speaking/" + subject + "/sound?at=" + at).POST(BodyPublishers.ofByteArray(new byte[bytes])));
     }
 
     private static HttpResponse<String> sound(ApiClient api, String subject) throws Exception {
@@ -88,11 +87,9 @@ class SpeakingTest {
             ApiClient.assertProblem(sound(api, round), 409, "needs the speech model");
 
             installBrokenModel();
-            ApiClient.assertProblem(
-                    sound(api, "story:nothing"), 404, "no round, story or question");
+            ApiClient.assertProblem(sound(api, "story:nothing"), 404, "no round, story or question");
             ApiClient.assertProblem(sound(api, round, "noon", SECOND), 422, "last two minutes");
-            ApiClient.assertProblem(
-                    sound(api, round, Instant.now().toEpochMilli(), 7), 422, "16-bit");
+            ApiClient.assertProblem(sound(api, round, Instant.now().toEpochMilli(), 7), 422, "16-bit");
             assertThat(sound(api, round).statusCode()).isEqualTo(204);
             assertThat(held("self")).singleElement().asString().endsWith("(deleted)");
 
@@ -122,7 +119,9 @@ class SpeakingTest {
         assertThat(home).isDirectoryNotContaining("glob:**/recording-*");
 
         try (Server server = start()) {
-            assertThat(new ApiClient(server.address()).get("/transcripts/" + round).body())
+            assertThat(new ApiClient(server.address())
+                            .get("/transcripts/" + round)
+                            .body())
                     .contains("Onsite was stopped before it could transcribe the recording");
         }
     }

@@ -33,8 +33,7 @@ final class SquashTest {
     private static final String PAGE = "/squash/bank-import";
     private static final String DRAFT = "/api/v1/drafts/squash:bank-import/python";
     private static final Squash SQUASH = Squashes.read(TestContent.FEW).all().getFirst();
-    private static final String OWN_TEST =
-            """
+    private static final String OWN_TEST = """
             === March
             import
             T1;2025-03-01;-5.00;Ferry
@@ -46,8 +45,12 @@ final class SquashTest {
               2025-03-01     -5.00 Ferry (other)
             """;
 
-    @TempDir private static Path home;
-    @TempDir private Path folder;
+    @TempDir
+    private static Path home;
+
+    @TempDir
+    private Path folder;
+
     private static Server server;
     private static ApiClient api;
 
@@ -69,11 +72,10 @@ final class SquashTest {
     }
 
     private static ObjectNode body(Map<String, String> files) {
-        ObjectNode body =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("problem", "squash:bank-import")
-                        .put("language", "python");
+        ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("problem", "squash:bank-import")
+                .put("language", "python");
         files.forEach(body.putObject("files")::put);
         return body;
     }
@@ -86,15 +88,13 @@ final class SquashTest {
     }
 
     private static void saveDraft(SortedMap<String, String> files) throws Exception {
-        String draft =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("source", EditorCode.join(files))
-                        .toString();
-        api.send(
-                api.to(DRAFT)
-                        .header("Content-Type", "application/json")
-                        .PUT(HttpRequest.BodyPublishers.ofString(draft)));
+        String draft = JsonNodeFactory.instance
+                .objectNode()
+                .put("source", EditorCode.join(files))
+                .toString();
+        api.send(api.to(DRAFT)
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(draft)));
     }
 
     private static Ran run(Path data, String... words) {
@@ -173,13 +173,11 @@ final class SquashTest {
         String round = startRound();
 
         assertThat(api.get(round).body()).contains("Open Bank import");
-        assertThat(api.get(PAGE).body())
-                .contains("You haven't changed anything yet.", "when your mock round is over");
+        assertThat(api.get(PAGE).body()).contains("You haven't changed anything yet.", "when your mock round is over");
         assertThat(api.get(DRAFT + "/earlier").body()).contains("return list(payments)");
         assertThat(send("submissions", body(fixed()), "AC")).contains("All 13 tests passed.");
         assertThat(debrief(round)).contains("Your code is right.").doesNotContain("The last hint");
-        assertThat(api.get(PAGE).body())
-                .contains("Solved", "consumed only once", "Close, but wrong");
+        assertThat(api.get(PAGE).body()).contains("Solved", "consumed only once", "Close, but wrong");
     }
 
     @Test
@@ -199,15 +197,13 @@ final class SquashTest {
     @Test
     @Order(7)
     void stripesRoundAsksIt() throws Exception {
-        String loop =
-                api.form("/mocks", Map.of("company", "stripe", "level", "senior", "seed", "1"))
-                        .headers()
-                        .firstValue("Location")
-                        .orElseThrow();
+        String loop = api.form("/mocks", Map.of("company", "stripe", "level", "senior", "seed", "1"))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
 
         assertThat(api.get(loop).statusCode()).isEqualTo(200);
-        assertThat(Files.readString(export(home)))
-                .containsPattern("debugging[^}]*squash:bank-import");
+        assertThat(Files.readString(export(home))).containsPattern("debugging[^}]*squash:bank-import");
     }
 
     @Test
@@ -218,8 +214,7 @@ final class SquashTest {
         Path other = folder.resolve("other");
 
         assertThat(run(other, "import", file.toString()).exit()).isZero();
-        assertThat(Files.readString(export(other)))
-                .contains("squash:bank-import", "//// tests.txt", "Ferry");
+        assertThat(Files.readString(export(other))).contains("squash:bank-import", "//// tests.txt", "Ferry");
     }
 
     @Test

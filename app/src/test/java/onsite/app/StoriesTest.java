@@ -34,16 +34,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class StoriesTest {
     private static final Pattern NEW = Pattern.compile("action=\"(/stories/[0-9a-z]{26})\"");
-    private static final Map<String, String> STALE_PRICES =
-            Map.of(
-                    "title", "Stale prices",
-                    "situation", "Carts showed yesterday's prices.",
-                    "task", "I was on call.",
-                    "action", "We gave every price a version. We tested it in one store.",
-                    "result", "The calls stopped.",
-                    "answers", "ownership");
+    private static final Map<String, String> STALE_PRICES = Map.of(
+            "title", "Stale prices",
+            "situation", "Carts showed yesterday's prices.",
+            "task", "I was on call.",
+            "action", "We gave every price a version. We tested it in one store.",
+            "result", "The calls stopped.",
+            "answers", "ownership");
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
     private static ApiClient api;
 
@@ -64,8 +65,7 @@ class StoriesTest {
             store.journal()
                     .entries(Kind.STORY)
                     .current()
-                    .forEach(saved ->
-                            store.journal().entries(Kind.STORY).remove(saved.id(), Instant.now()));
+                    .forEach(saved -> store.journal().entries(Kind.STORY).remove(saved.id(), Instant.now()));
         }
     }
 
@@ -152,17 +152,15 @@ class StoriesTest {
 
     @Test
     void principlesAreThoseOfTheCandidatesCompany() throws Exception {
-        String date = StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
-        api.form(
-                "/plan",
-                Map.of("company", "google", "date", date, "hours", "2", "level", "senior"));
+        String date =
+                StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
+        api.form("/plan", Map.of("company", "google", "date", date, "hours", "2", "level", "senior"));
 
         assertThat(api.get("/stories").body())
                 .contains("Google’s principles", "Growth and humility")
                 .doesNotContain("Think Big");
         String id = write(STALE_PRICES);
-        assertThat(api.get("/stories/" + id).body())
-                .contains("type=\"hidden\" name=\"answers\" value=\"ownership\"");
+        assertThat(api.get("/stories/" + id).body()).contains("type=\"hidden\" name=\"answers\" value=\"ownership\"");
 
         api.form("/plan", Map.of("date", date, "hours", "2", "level", "senior"));
         assertThat(api.get("/stories").body()).contains("Amazon’s principles");
@@ -172,10 +170,7 @@ class StoriesTest {
     void tellingAStoryIsPracticeLikeAnyOther() throws Exception {
         String id = write(STALE_PRICES);
         HttpResponse<String> page = api.get("/story/" + id);
-        assertThat(page.body())
-                .contains(
-                        "Tell me about a time you put “Ownership” into practice.",
-                        "Record my voice");
+        assertThat(page.body()).contains("Tell me about a time you put “Ownership” into practice.", "Record my voice");
         assertThat(page.headers().firstValue("Permissions-Policy"))
                 .contains("camera=(), geolocation=(), microphone=(self)");
         assertThat(api.get("/stories").headers().firstValue("Permissions-Policy"))
@@ -186,7 +181,8 @@ class StoriesTest {
         assertThat(api.get("/story/" + id).body()).contains("Done once");
         assertThat(api.get("/questions").body()).contains("Your stories", "/story/" + id);
         assertThat(api.get("/search?q=yesterday").body()).contains("/story/" + id);
-        String date = StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
+        String date =
+                StudyDay.of(Instant.now(), ZoneId.systemDefault()).plusWeeks(8).toString();
         api.form("/plan", Map.of("date", date, "hours", "2", "level", "senior"));
         assertThat(api.get("/plan").body()).contains("/story/" + id);
     }
@@ -195,11 +191,11 @@ class StoriesTest {
     void aRandomQuestionOpensWithAClockAndTheCandidatesStories() throws Exception {
         write(STALE_PRICES);
 
-        String question = api.get("/stories/ask").headers().firstValue("Location").orElseThrow();
+        String question =
+                api.get("/stories/ask").headers().firstValue("Location").orElseThrow();
 
         assertThat(api.get(question).body())
-                .contains(
-                        "Tell me about", "data-seconds=\"120\"", "Stale prices", "I was on call.");
+                .contains("Tell me about", "data-seconds=\"120\"", "Stale prices", "I was on call.");
     }
 
     @Test
@@ -220,12 +216,7 @@ class StoriesTest {
             Instant before = Instant.now().minus(Duration.ofDays(20));
             store.journal()
                     .done()
-                    .add(
-                            Done.rated(
-                                    ExerciseId.of("story:" + id),
-                                    Rating.GOOD,
-                                    Duration.ofMinutes(2),
-                                    before));
+                    .add(Done.rated(ExerciseId.of("story:" + id), Rating.GOOD, Duration.ofMinutes(2), before));
         }
         write(with("title", "A newer story"));
 
@@ -244,8 +235,7 @@ class StoriesTest {
         HttpResponse<String> refused = api.form("/stories/" + id, old);
 
         assertThat(refused.statusCode()).isEqualTo(422);
-        assertThat(refused.body())
-                .contains("You changed this in another tab", "I owned the cache.");
+        assertThat(refused.body()).contains("You changed this in another tab", "I owned the cache.");
         assertThat(api.get("/stories?open=" + id).body()).contains("Calls fell by 90%.");
 
         old.put("seen", seen(id));
@@ -254,9 +244,8 @@ class StoriesTest {
     }
 
     private static String seen(String id) throws Exception {
-        Matcher seen =
-                Pattern.compile("name=\"seen\" value=\"([0-9]+)\"")
-                        .matcher(api.get("/stories/" + id).body());
+        Matcher seen = Pattern.compile("name=\"seen\" value=\"([0-9]+)\"")
+                .matcher(api.get("/stories/" + id).body());
         assertThat(seen.find()).isTrue();
         return seen.group(1);
     }
@@ -264,8 +253,7 @@ class StoriesTest {
     @Test
     void aMockRoundSaysWhichStoryFits() throws Exception {
         HttpResponse<String> began = api.form("/mocks/single", Map.of("type", "behavioral"));
-        String session =
-                began.headers().firstValue("Location").orElseThrow().replace(server.address(), "");
+        String session = began.headers().firstValue("Location").orElseThrow().replace(server.address(), "");
         assertThat(api.get(session).body()).doesNotContain("your stories");
         api.form(session + "/end", Map.of());
         api.form(session + "/predict", Map.of("guess", "yes"));

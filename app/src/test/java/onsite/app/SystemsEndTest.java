@@ -21,10 +21,8 @@ class SystemsEndTest {
         List<ProcessHandle> processes;
         try (var onsite = ServerProcess.start(home, List.of());
                 var client = HttpClient.newHttpClient()) {
-            var start =
-                    HttpRequest.newBuilder(
-                                    URI.create(onsite.address() + "/systems/url-shortener/start"))
-                            .POST(HttpRequest.BodyPublishers.noBody());
+            var start = HttpRequest.newBuilder(URI.create(onsite.address() + "/systems/url-shortener/start"))
+                    .POST(HttpRequest.BodyPublishers.noBody());
             assertThat(client.send(start.build(), HttpResponse.BodyHandlers.discarding()))
                     .returns(303, HttpResponse::statusCode);
             processes = onsite.process().descendants().toList();

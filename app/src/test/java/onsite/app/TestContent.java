@@ -34,10 +34,9 @@ public final class TestContent {
 
     /// Keeps what [#ALL] was read as, for all test processes. A new build starts a new file.
     public static Path snapshot() {
-        long built =
-                LongStream.of(built(Content.class), built(Problem.class), built(Features.class))
-                        .max()
-                        .orElseThrow();
+        long built = LongStream.of(built(Content.class), built(Problem.class), built(Features.class))
+                .max()
+                .orElseThrow();
         return Path.of("target", "content-" + built + ".snapshot").toAbsolutePath();
     }
 

@@ -26,15 +26,8 @@ public final class TestGroup implements AutoCloseable {
         Surroundings usual = ServerTest.surroundings(home, System.err);
         Map<String, String> environment = new HashMap<>(usual.environment());
         environment.putAll(settings);
-        var surroundings =
-                new Surroundings(
-                        usual.terminal(),
-                        environment,
-                        home,
-                        content,
-                        usual.snapshot(),
-                        clock,
-                        usual.features());
+        var surroundings = new Surroundings(
+                usual.terminal(), environment, home, content, usual.snapshot(), clock, usual.features());
         var hosting = new ForGroup(surroundings, GroupSettings.of(environment).orElseThrow(), 0);
         server = Server.start(surroundings, hosting, Optional.empty());
     }
@@ -93,8 +86,7 @@ public final class TestGroup implements AutoCloseable {
     }
 
     public ApiClient signedIn(Member member) {
-        String secret =
-                store().tickets().issue(Ticket.Kind.BROWSER, member.person(), "", clock.instant());
+        String secret = store().tickets().issue(Ticket.Kind.BROWSER, member.person(), "", clock.instant());
         return new ApiClient(address(), Map.of("Cookie", "onsite=" + secret));
     }
 

@@ -7,11 +7,11 @@ import onsite.listening.questions.Understanding;
 
 /// The real models, which `./check install` fetches once.
 public final class TestModels {
-    public static final Path FOLDER = Path.of("../target/models").toAbsolutePath().normalize();
+    public static final Path FOLDER =
+            Path.of("../target/models").toAbsolutePath().normalize();
 
     /// As on a computer without models.
-    public static final Understanding WORDS_ALONE =
-            new Understanding(new Models(FOLDER.resolve("none")));
+    public static final Understanding WORDS_ALONE = new Understanding(new Models(FOLDER.resolve("none")));
 
     private static final Models MODELS = new Models(FOLDER);
 
@@ -21,8 +21,7 @@ public final class TestModels {
     public static Models models() {
         for (Model model : Model.values()) {
             if (MODELS.find(model).isEmpty()) {
-                throw new AssertionError(
-                        "Run ./check install, which fetches the models into " + FOLDER);
+                throw new AssertionError("Run ./check install, which fetches the models into " + FOLDER);
             }
         }
         return MODELS;

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ThreadingKataTest {
     private static final String PAGE = "/kata/hit-counter";
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static Server server;
     private static ApiClient api;
 
@@ -55,16 +57,12 @@ class ThreadingKataTest {
         return submit(kata, "java", source, verdict);
     }
 
-    private static String submit(String kata, String language, String source, String verdict)
-            throws Exception {
-        JsonNode judged =
-                json(
-                        api.post(
-                                "/api/v1/submissions",
-                                ApiClient.body("kata:" + kata, language, source)));
+    private static String submit(String kata, String language, String source, String verdict) throws Exception {
+        JsonNode judged = json(api.post("/api/v1/submissions", ApiClient.body("kata:" + kata, language, source)));
         assertThat(judged.at("/verdict").textValue()).as("%s", judged).isEqualTo(verdict);
         actual = judged.at("/failure/actual").asText();
-        return api.get("/kata/" + kata + "/submissions/" + judged.get("id").textValue()).body();
+        return api.get("/kata/" + kata + "/submissions/" + judged.get("id").textValue())
+                .body();
     }
 
     @Test
@@ -129,18 +127,9 @@ class ThreadingKataTest {
     void anEarlierVersionShowsItsVerdictAndASubmissionCanBeLoaded() throws Exception {
         String racy = version("hit-counter", "broken/no-lock.java");
         String draft = "/api/v1/drafts/kata:hit-counter/java";
-        String saved =
-                new ObjectMapper()
-                        .writeValueAsString(
-                                Map.of(
-                                        "source",
-                                        "// next",
-                                        "before",
-                                        List.of(Map.of("source", racy))));
-        api.send(
-                api.to(draft)
-                        .PUT(BodyPublishers.ofString(saved))
-                        .header("Content-Type", "application/json"));
+        String saved = new ObjectMapper()
+                .writeValueAsString(Map.of("source", "// next", "before", List.of(Map.of("source", racy))));
+        api.send(api.to(draft).PUT(BodyPublishers.ofString(saved)).header("Content-Type", "application/json"));
 
         assertThat(json(api.get(draft + "/earlier")).at("/earlier/0/verdict").asText())
                 .isEqualTo("WA");
@@ -160,12 +149,7 @@ class ThreadingKataTest {
         assertThat(api.get(PAGE + "?language=python").body())
                 .contains("def hit(self)", "HitCounter.py", "value=\"python\"")
                 .doesNotContain("synchronized void hit()");
-        String page =
-                submit(
-                        "hit-counter",
-                        "python",
-                        version("hit-counter", "python/broken/no-lock.py"),
-                        "WA");
+        String page = submit("hit-counter", "python", version("hit-counter", "python/broken/no-lock.py"), "WA");
         assertThat(page)
                 .contains("Lost update", "T1 overwrites what T2 wrote", "still has 0")
                 .contains("language-python", "self.hits += 1");

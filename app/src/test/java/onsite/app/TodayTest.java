@@ -27,10 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// The first visit, and the list that stays until midnight.
 @Tag("slow")
 class TodayTest {
-    private static final Pattern ROW =
-            Pattern.compile("(?s)<li class=\"(\\w*)\">.*?<span class=\"name\">(.*?)</span>");
+    private static final Pattern ROW = Pattern.compile("(?s)<li class=\"(\\w*)\">.*?<span class=\"name\">(.*?)</span>");
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private final MovedClock clock = new MovedClock();
     private Server server;
@@ -51,14 +51,10 @@ class TodayTest {
     }
 
     private void interviewIn(int weeks) throws Exception {
-        String date =
-                LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())
-                        .plusWeeks(weeks)
-                        .toString();
-        var response =
-                api.form(
-                        "/welcome",
-                        Map.of("company", "meta", "date", date, "hours", "2", "language", "go"));
+        String date = LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())
+                .plusWeeks(weeks)
+                .toString();
+        var response = api.form("/welcome", Map.of("company", "meta", "date", date, "hours", "2", "language", "go"));
         assertThat(response.statusCode()).isEqualTo(303);
     }
 
@@ -79,15 +75,13 @@ class TodayTest {
         try (Store store = Store.open(surroundings.home().database())) {
             store.journal()
                     .done()
-                    .add(
-                            List.of(
-                                    new Done(
-                                            "test " + clock.instant(),
-                                            ExerciseId.of(address),
-                                            Optional.of(Rating.GOOD),
-                                            "",
-                                            Duration.ofMinutes(20),
-                                            clock.instant())));
+                    .add(List.of(new Done(
+                            "test " + clock.instant(),
+                            ExerciseId.of(address),
+                            Optional.of(Rating.GOOD),
+                            "",
+                            Duration.ofMinutes(20),
+                            clock.instant())));
         }
     }
 
@@ -114,22 +108,11 @@ class TodayTest {
     @Test
     void aDateInThePastIsExplained() throws Exception {
         var response =
-                api.form(
-                        "/welcome",
-                        Map.of(
-                                "company",
-                                "meta",
-                                "date",
-                                "2026-01-01",
-                                "hours",
-                                "2",
-                                "language",
-                                "go"));
+                api.form("/welcome", Map.of("company", "meta", "date", "2026-01-01", "hours", "2", "language", "go"));
 
         assertThat(response.statusCode()).isEqualTo(422);
         assertThat(response.body())
-                .contains(
-                        "Your interview was on", "When is your first interview?", "value=\"meta\"");
+                .contains("Your interview was on", "When is your first interview?", "value=\"meta\"");
     }
 
     @Test
@@ -218,17 +201,15 @@ class TodayTest {
         try (Store store = Store.open(surroundings.home().database())) {
             store.journal()
                     .done()
-                    .add(
-                            surroundings.everything().decks().cards().stream()
-                                    .map(card ->
-                                            new Done(
-                                                    clock.instant() + " " + card.id(),
-                                                    ExerciseId.card(card.id()),
-                                                    Optional.of(Rating.EASY),
-                                                    "",
-                                                    Duration.ofSeconds(5),
-                                                    clock.instant()))
-                                    .toList());
+                    .add(surroundings.everything().decks().cards().stream()
+                            .map(card -> new Done(
+                                    clock.instant() + " " + card.id(),
+                                    ExerciseId.card(card.id()),
+                                    Optional.of(Rating.EASY),
+                                    "",
+                                    Duration.ofSeconds(5),
+                                    clock.instant()))
+                            .toList());
         }
     }
 
@@ -236,7 +217,8 @@ class TodayTest {
         try (Store store = Store.open(surroundings.home().database())) {
             return store.journal()
                     .entries(Kind.DAY)
-                    .all(LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault()).toString())
+                    .all(LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())
+                            .toString())
                     .size();
         }
     }

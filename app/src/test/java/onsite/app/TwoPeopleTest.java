@@ -21,14 +21,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class TwoPeopleTest {
     private static final Pattern NEW = Pattern.compile("action=\"(/stories/[0-9a-z]{26})\"");
-    private static final String WRONG =
-            """
+    private static final String WRONG = """
             class Solution:
                 def two_sum(self, nums, target):
                     return [0, 0]
             """;
 
-    @TempDir private static Path home;
+    @TempDir
+    private static Path home;
+
     private static TestGroup group;
     private static ApiClient owner;
     private static ApiClient guest;
@@ -50,12 +51,8 @@ class TwoPeopleTest {
         String prices = write(owner, "Stale prices");
         write(guest, "Lost orders");
 
-        assertThat(owner.get("/stories").body())
-                .contains("Stale prices")
-                .doesNotContain("Lost orders");
-        assertThat(guest.get("/stories").body())
-                .contains("Lost orders")
-                .doesNotContain("Stale prices");
+        assertThat(owner.get("/stories").body()).contains("Stale prices").doesNotContain("Lost orders");
+        assertThat(guest.get("/stories").body()).contains("Lost orders").doesNotContain("Stale prices");
         assertThat(guest.get("/stories/" + prices).statusCode()).isEqualTo(404);
         assertThat(guest.get("/story/" + prices).statusCode()).isEqualTo(404);
     }
@@ -63,7 +60,8 @@ class TwoPeopleTest {
     private static String write(ApiClient person, String title) throws Exception {
         Matcher form = NEW.matcher(person.get("/stories/new").body());
         assertThat(form.find()).isTrue();
-        assertThat(person.form(form.group(1), Map.of("title", title)).statusCode()).isEqualTo(303);
+        assertThat(person.form(form.group(1), Map.of("title", title)).statusCode())
+                .isEqualTo(303);
         return form.group(1).replace("/stories/", "");
     }
 
@@ -89,17 +87,15 @@ class TwoPeopleTest {
     }
 
     private static String submit(ApiClient person, String source, String verdict) throws Exception {
-        var judged =
-                ApiClient.json(
-                        person.post(
-                                "/api/v1/submissions",
-                                ApiClient.body("two-sum", "python", source)));
+        var judged = ApiClient.json(person.post("/api/v1/submissions", ApiClient.body("two-sum", "python", source)));
         assertThat(judged.path("verdict").asText()).isEqualTo(verdict);
         return judged.path("id").asText();
     }
 
     private static String state(ApiClient person) throws Exception {
-        return ApiClient.json(person.get("/api/v1/problems/two-sum")).path("state").asText();
+        return ApiClient.json(person.get("/api/v1/problems/two-sum"))
+                .path("state")
+                .asText();
     }
 
     @Test

@@ -63,7 +63,8 @@ final class TypedPlaces implements AutoCloseable {
         api = new ApiClient(server.address());
         store = Store.open(surroundings.home().database());
         api.form("/offers", fields("company=Acme&base=100K"));
-        offer = "/offers/" + store.journal().entries(Kind.OFFER).current().getFirst().id();
+        offer = "/offers/"
+                + store.journal().entries(Kind.OFFER).current().getFirst().id();
         api.form("/applications", fields("company=Acme&on=2026-11-01"));
         application = "/applications/" + application("Acme").id();
     }
@@ -78,99 +79,86 @@ final class TypedPlaces implements AutoCloseable {
     List<Place> of(String kind) {
         return switch (kind) {
             case "price" ->
-                    List.of(
-                            offer("price", "shares=1000"),
-                            offer("strike", OPTIONS),
-                            offer("preferred-price", OPTIONS + "&preferences=120M"),
-                            file(
-                                    "strike",
-                                    "options:\n  shares: 50000\n  fullyDilutedShares: 10M\n  strike: "),
-                            file("price", "equity:\n  grants:\n  - shares: 1000\n    price: "),
-                            rate("fx-USD"),
-                            compare("--rate", "EUR="));
+                List.of(
+                        offer("price", "shares=1000"),
+                        offer("strike", OPTIONS),
+                        offer("preferred-price", OPTIONS + "&preferences=120M"),
+                        file("strike", "options:\n  shares: 50000\n  fullyDilutedShares: 10M\n  strike: "),
+                        file("price", "equity:\n  grants:\n  - shares: 1000\n    price: "),
+                        rate("fx-USD"),
+                        compare("--rate", "EUR="));
             case "percent" ->
-                    List.of(
-                            offer("bonus", ""),
-                            offer("dilution", OPTIONS),
-                            file("bonusPercent", "bonusPercent: "),
-                            compare("--share-price", ""),
-                            call("bonus", ""),
-                            letter("bonus", ""),
-                            letter("first-year", "stock=400K"));
+                List.of(
+                        offer("bonus", ""),
+                        offer("dilution", OPTIONS),
+                        file("bonusPercent", "bonusPercent: "),
+                        compare("--share-price", ""),
+                        call("bonus", ""),
+                        letter("bonus", ""),
+                        letter("first-year", "stock=400K"));
             case "count" ->
-                    List.of(
-                            offer("shares", "price=20"),
-                            offer("options", OPTIONS),
-                            offer("all-shares", OPTIONS + "&options=100"),
-                            offer(
-                                    "preferred-shares",
-                                    OPTIONS + "&options=100&all-shares=30000&preferences=1M"),
-                            file("shares", "equity:\n  grants:\n  - price: 20\n    shares: "));
+                List.of(
+                        offer("shares", "price=20"),
+                        offer("options", OPTIONS),
+                        offer("all-shares", OPTIONS + "&options=100"),
+                        offer("preferred-shares", OPTIONS + "&options=100&all-shares=30000&preferences=1M"),
+                        file("shares", "equity:\n  grants:\n  - price: 20\n    shares: "));
             case "months" ->
-                    List.of(
-                            offer("cliff", "stock=400K"),
-                            offer("option-cliff", OPTIONS),
-                            file(
-                                    "cliffMonths",
-                                    "equity:\n  grants:\n  - value: 400K\n    cliffMonths: "));
+                List.of(
+                        offer("cliff", "stock=400K"),
+                        offer("option-cliff", OPTIONS),
+                        file("cliffMonths", "equity:\n  grants:\n  - value: 400K\n    cliffMonths: "));
             case "date" ->
-                    List.of(
-                            form(application, "date", "company=Acme&next=interview", this::dates),
-                            csv("Interview", "", false),
-                            csv("Interview", "", true),
-                            form("/plan", "date", PLAN + "&hours=2", this::target),
-                            plan("--date", "--hours", "2"));
+                List.of(
+                        form(application, "date", "company=Acme&next=interview", this::dates),
+                        csv("Interview", "", false),
+                        csv("Interview", "", true),
+                        form("/plan", "date", PLAN + "&hours=2", this::target),
+                        plan("--date", "--hours", "2"));
             case "past" ->
-                    List.of(
-                            form(
-                                    "/applications",
-                                    "on",
-                                    "company=New",
-                                    () -> application("New").since()),
-                            form(
-                                    application + "/since",
-                                    "on",
-                                    "",
-                                    () -> application("Acme").since()),
-                            csv("Applied", "", false),
-                            csv("Applied", "", true),
-                            rate("fx-USD-on"),
-                            compare("--rate-date", ""));
+                List.of(
+                        form(
+                                "/applications",
+                                "on",
+                                "company=New",
+                                () -> application("New").since()),
+                        form(
+                                application + "/since",
+                                "on",
+                                "",
+                                () -> application("Acme").since()),
+                        csv("Applied", "", false),
+                        csv("Applied", "", true),
+                        rate("fx-USD-on"),
+                        compare("--rate-date", ""));
             case "time" ->
-                    List.of(
-                            form(
-                                    application,
-                                    "time",
-                                    "company=Acme&next=interview&date=2027-03-12",
-                                    this::dates),
-                            csv("Interview\tTime", "2027-03-12\t", false),
-                            csv("Interview\tTime", "2027-03-12\t", true));
+                List.of(
+                        form(application, "time", "company=Acme&next=interview&date=2027-03-12", this::dates),
+                        csv("Interview\tTime", "2027-03-12\t", false),
+                        csv("Interview\tTime", "2027-03-12\t", true));
             case "duration" ->
-                    List.of(
-                            form("/plan", "hours", PLAN + "&date=2026-12-01", this::target),
-                            plan("--hours", "--date", "2026-12-01"),
-                            form(
-                                    "/plan/exercises",
-                                    "minutes",
-                                    "name=Race&difficulty=easy",
-                                    () ->
-                                            store.journal()
-                                                    .entries(Kind.OWN_EXERCISE)
-                                                    .current()
-                                                    .getLast()
-                                                    .body()
-                                                    .minutes()));
+                List.of(
+                        form("/plan", "hours", PLAN + "&date=2026-12-01", this::target),
+                        plan("--hours", "--date", "2026-12-01"),
+                        form(
+                                "/plan/exercises",
+                                "minutes",
+                                "name=Race&difficulty=easy",
+                                () -> store.journal()
+                                        .entries(Kind.OWN_EXERCISE)
+                                        .current()
+                                        .getLast()
+                                        .body()
+                                        .minutes()));
             case "name" ->
-                    List.of(
-                            letter("to", ""),
-                            form(
-                                    application,
-                                    "contact",
-                                    "company=Acme",
-                                    () ->
-                                            parts(
-                                                    api.get(application + "/write/status").body(),
-                                                    "(Hi[ ,][^\n]*)")));
+                List.of(
+                        letter("to", ""),
+                        form(
+                                application,
+                                "contact",
+                                "company=Acme",
+                                () -> parts(
+                                        api.get(application + "/write/status").body(), "(Hi[ ,][^\n]*)")));
             default -> money("currency=" + kind.substring("money ".length()));
         };
     }
@@ -216,8 +204,7 @@ final class TypedPlaces implements AutoCloseable {
                 .collect(Collectors.joining(" "));
     }
 
-    private HttpResponse<String> post(String address, String field, String rest, String text)
-            throws Exception {
+    private HttpResponse<String> post(String address, String field, String rest, String text) throws Exception {
         clock.pass(Duration.ofMillis(10));
         Map<String, String> fields = fields(rest);
         fields.put(field, text);
@@ -239,14 +226,12 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     private Place form(String address, String field, String rest, Callable<?> result) {
-        return new Place(
-                address.replaceFirst("[0-9a-z]{26}", "ID") + ": " + field,
-                text -> {
-                    HttpResponse<String> response = post(address, field, rest, text);
-                    return response.statusCode() == 303
-                            ? new Outcome(true, String.valueOf(result.call()))
-                            : refused(response, text);
-                });
+        return new Place(address.replaceFirst("[0-9a-z]{26}", "ID") + ": " + field, text -> {
+            HttpResponse<String> response = post(address, field, rest, text);
+            return response.statusCode() == 303
+                    ? new Outcome(true, String.valueOf(result.call()))
+                    : refused(response, text);
+        });
     }
 
     private Place offer(String field, String rest) {
@@ -271,19 +256,12 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     private Place rate(String field) {
-        Place rates =
-                form(
-                        "/offers/rates",
-                        field,
-                        "fx-USD=2",
-                        () -> parts(offers(), "Your rate: ([^<]*)"));
-        return new Place(
-                rates.name(),
-                text -> {
-                    post(offer, "base", "company=Acme", "SGD 100K");
-                    post("/pay/private", "limit", "", "$100K");
-                    return rates.enter(text);
-                });
+        Place rates = form("/offers/rates", field, "fx-USD=2", () -> parts(offers(), "Your rate: ([^<]*)"));
+        return new Place(rates.name(), text -> {
+            post(offer, "base", "company=Acme", "SGD 100K");
+            post("/pay/private", "limit", "", "$100K");
+            return rates.enter(text);
+        });
     }
 
     private String opened(HttpResponse<String> response) {
@@ -291,44 +269,29 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     private Place call(String field, String rest) {
-        return new Place(
-                "/negotiation: " + field,
-                text -> {
-                    HttpResponse<String> response =
-                            post("/negotiation", field, "company=Acme&base=100K&" + rest, text);
-                    return response.statusCode() == 303
-                            ? new Outcome(
-                                    true,
-                                    parts(
-                                            api.get(opened(response)).body(),
-                                            "offer you (.*?) Could"))
-                            : refused(response, text);
-                });
+        return new Place("/negotiation: " + field, text -> {
+            HttpResponse<String> response = post("/negotiation", field, "company=Acme&base=100K&" + rest, text);
+            return response.statusCode() == 303
+                    ? new Outcome(true, parts(api.get(opened(response)).body(), "offer you (.*?) Could"))
+                    : refused(response, text);
+        });
     }
 
     private Outcome say(String currency, String text) throws Exception {
         String call = opened(post("/negotiation", "base", "company=Acme&" + currency, "100K"));
         HttpResponse<String> response = post(call, "amount-stock", "seq=1&say=stock", text);
         return response.statusCode() == 303
-                ? new Outcome(
-                        true,
-                        parts(api.get(call).body(), "Could you add a stock grant of ([^<?]*)\\?"))
+                ? new Outcome(true, parts(api.get(call).body(), "Could you add a stock grant of ([^<?]*)\\?"))
                 : refused(response, text);
     }
 
     private Place letter(String field, String rest) {
-        return new Place(
-                "/counter-offer: " + field,
-                text -> {
-                    HttpResponse<String> response =
-                            post(
-                                    "/counter-offer",
-                                    field,
-                                    "company=Acme&base=100K&want-base=110K&write=yes&" + rest,
-                                    text);
-                    String letter = parts(response.body(), "<textarea[^>]*>(.*?)</textarea>");
-                    return letter.isEmpty() ? refused(response, text) : new Outcome(true, letter);
-                });
+        return new Place("/counter-offer: " + field, text -> {
+            HttpResponse<String> response =
+                    post("/counter-offer", field, "company=Acme&base=100K&want-base=110K&write=yes&" + rest, text);
+            String letter = parts(response.body(), "<textarea[^>]*>(.*?)</textarea>");
+            return letter.isEmpty() ? refused(response, text) : new Outcome(true, letter);
+        });
     }
 
     private Ran run(String... words) {
@@ -344,9 +307,7 @@ final class TypedPlaces implements AutoCloseable {
     }
 
     private static Outcome outcome(Ran ran, Callable<?> result) throws Exception {
-        return ran.exit() == 0
-                ? new Outcome(true, String.valueOf(result.call()))
-                : new Outcome(false, ran.err());
+        return ran.exit() == 0 ? new Outcome(true, String.valueOf(result.call())) : new Outcome(false, ran.err());
     }
 
     private String write(String name, String text) throws Exception {
@@ -355,58 +316,32 @@ final class TypedPlaces implements AutoCloseable {
 
     /// @param lines end where the value belongs
     private Place file(String key, String lines) {
-        return new Place(
-                "offer file: " + key,
-                text -> {
-                    String start =
-                            key.equals("base") ? "company: Acme\n" : "company: Acme\nbase: 100K\n";
-                    Ran ran =
-                            run(
-                                    "offers",
-                                    "compare",
-                                    "--json",
-                                    write("offer.yaml", start + lines + text));
-                    return outcome(ran, ran::out);
-                });
+        return new Place("offer file: " + key, text -> {
+            String start = key.equals("base") ? "company: Acme\n" : "company: Acme\nbase: 100K\n";
+            Ran ran = run("offers", "compare", "--json", write("offer.yaml", start + lines + text));
+            return outcome(ran, ran::out);
+        });
     }
 
     private Place compare(String option, String prefix) {
-        return new Place(
-                "offers compare " + option,
-                text -> {
-                    Ran ran =
-                            run(
-                                    "offers",
-                                    "compare",
-                                    option,
-                                    prefix + text,
-                                    option.equals("--rate") ? "--years=4" : "--rate=EUR=2",
-                                    write("a.yaml", "company: A\nbase: €100K"),
-                                    write(
-                                            "b.yaml",
-                                            "company: B\nbase: 100K\nequity: {grants: [{value: 400K}]}"));
-                    return outcome(ran, ran::out);
-                });
+        return new Place("offers compare " + option, text -> {
+            Ran ran = run(
+                    "offers",
+                    "compare",
+                    option,
+                    prefix + text,
+                    option.equals("--rate") ? "--years=4" : "--rate=EUR=2",
+                    write("a.yaml", "company: A\nbase: €100K"),
+                    write("b.yaml", "company: B\nbase: 100K\nequity: {grants: [{value: 400K}]}"));
+            return outcome(ran, ran::out);
+        });
     }
 
     private Place plan(String option, String other, String value) {
-        return new Place(
-                "plan " + option,
-                text -> {
-                    Ran ran =
-                            run(
-                                    "plan",
-                                    "--json",
-                                    "--company",
-                                    "meta",
-                                    "--level",
-                                    "senior",
-                                    other,
-                                    value,
-                                    option,
-                                    text);
-                    return outcome(ran, ran::out);
-                });
+        return new Place("plan " + option, text -> {
+            Ran ran = run("plan", "--json", "--company", "meta", "--level", "senior", other, value, option, text);
+            return outcome(ran, ran::out);
+        });
     }
 
     private String target() {
@@ -416,26 +351,20 @@ final class TypedPlaces implements AutoCloseable {
 
     private Place csv(String columns, String before, boolean isFile) {
         return new Place(
-                (isFile ? "applications FILE: " : "/applications/import: ")
-                        + columns.replaceFirst(".*\t", ""),
+                (isFile ? "applications FILE: " : "/applications/import: ") + columns.replaceFirst(".*\t", ""),
                 text -> {
                     String company = "Company " + imports++;
-                    String table =
-                            "Company\t" + columns + "\n" + company + "\t" + before + text + "\n";
-                    Callable<String> result =
-                            () ->
-                                    application(company).since()
-                                            + " "
-                                            + application(company).now().dates();
+                    String table = "Company\t" + columns + "\n" + company + "\t" + before + text + "\n";
+                    Callable<String> result = () -> application(company).since()
+                            + " "
+                            + application(company).now().dates();
                     if (isFile) {
                         return outcome(run("applications", write("table.csv", table)), result);
                     }
-                    HttpResponse<String> response =
-                            post("/applications/import", "table", "", table);
+                    HttpResponse<String> response = post("/applications/import", "table", "", table);
                     return response.statusCode() == 200
                             ? new Outcome(true, result.call())
-                            : new Outcome(
-                                    false, parts(unescaped(response.body()), "(Line 2[^<]*)"));
+                            : new Outcome(false, parts(unescaped(response.body()), "(Line 2[^<]*)"));
                 });
     }
 

@@ -10,8 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class WatchdogTest {
-    private static final String STUCK =
-            """
+    private static final String STUCK = """
             import java.util.concurrent.Semaphore;
             import org.junit.jupiter.api.*;
             import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -31,21 +30,19 @@ class WatchdogTest {
             """;
 
     @Test
-    void aDynamicTestThatIgnoresInterruptsFailsWithItsNameAndItsStack(@TempDir Path folder)
-            throws Exception {
+    void aDynamicTestThatIgnoresInterruptsFailsWithItsNameAndItsStack(@TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");
-        Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-Dwatchdog.seconds=8",
-                                "-Dtest.reports=" + folder,
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Files.writeString(folder.resolve("Stuck.java"), STUCK).toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile())
-                        .start();
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dwatchdog.seconds=8",
+                        "-Dtest.reports=" + folder,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Files.writeString(folder.resolve("Stuck.java"), STUCK).toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
 
         assertThat(process.waitFor()).isEqualTo(1);
         assertThat(folder.resolve("hung-" + process.pid() + ".txt"))

@@ -18,16 +18,14 @@ class WithoutSandboxTest {
     private static final String QUESTION = "Onsite runs nothing until you allow it";
     private static final String WARNING = "Your code runs without a sandbox";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void nothingRunsUntilTheUserAllowsIt() throws Exception {
         Path home = folder.resolve("home");
         Path trace = folder.resolve("it ran");
-        Path bwrap =
-                Files.writeString(
-                        folder.resolve("bwrap"),
-                        """
+        Path bwrap = Files.writeString(folder.resolve("bwrap"), """
                         #!/bin/sh
                         [ "$1" != --version ] || exec echo bubblewrap 0.9.0
                         echo 'bwrap: setting up uid map: Permission denied' >&2
@@ -35,9 +33,7 @@ class WithoutSandboxTest {
                         """);
         assertThat(bwrap.toFile().setExecutable(true)).isTrue();
         List<String> broken = List.of("env", "PATH=" + folder + ":" + System.getenv("PATH"));
-        String code =
-                ApiClient.body(
-                        "two-sum", "python", "open('" + trace + "', 'w')\n" + ApiClient.SOLUTION);
+        String code = ApiClient.body("two-sum", "python", "open('" + trace + "', 'w')\n" + ApiClient.SOLUTION);
 
         try (var server = ServerProcess.start(home, broken)) {
             var api = new ApiClient(server.address());

@@ -40,7 +40,8 @@ public final class TestPostgreSql {
 
     private static String start() {
         try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
-            Path programs = versions.max(Comparator.naturalOrder()).orElseThrow().resolve("bin");
+            Path programs =
+                    versions.max(Comparator.naturalOrder()).orElseThrow().resolve("bin");
             Path folder = Files.createTempDirectory("onsite-postgresql");
             if (isRoot()) { // which PostgreSQL refuses
                 run(false, "chown", "postgres", folder.toString());
@@ -50,17 +51,7 @@ public final class TestPostgreSql {
                 port = free.getLocalPort();
             }
             String data = folder.resolve("data").toString();
-            run(
-                    true,
-                    programs + "/initdb",
-                    "-D",
-                    data,
-                    "-U",
-                    "onsite",
-                    "-A",
-                    "trust",
-                    "-E",
-                    "UTF8");
+            run(true, programs + "/initdb", "-D", data, "-U", "onsite", "-A", "trust", "-E", "UTF8");
             run(
                     true,
                     programs + "/pg_ctl",
@@ -72,19 +63,10 @@ public final class TestPostgreSql {
                     "-o",
                     "-p " + port + " -c listen_addresses=127.0.0.1 -c unix_socket_directories=''",
                     "start");
-            Runtime.getRuntime()
-                    .addShutdownHook(
-                            new Thread(() -> {
-                                run(
-                                        true,
-                                        programs + "/pg_ctl",
-                                        "-D",
-                                        data,
-                                        "-m",
-                                        "immediate",
-                                        "stop");
-                                run(false, "rm", "-r", folder.toString());
-                            }));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                run(true, programs + "/pg_ctl", "-D", data, "-m", "immediate", "stop");
+                run(false, "rm", "-r", folder.toString());
+            }));
             return "jdbc:postgresql://127.0.0.1:" + port;
         } catch (IOException e) {
             throw new UncheckedIOException("PostgreSQL isn't installed", e);
@@ -102,12 +84,11 @@ public final class TestPostgreSql {
         }
         words.addAll(List.of(command));
         try {
-            Process process =
-                    new ProcessBuilder(words)
-                            .directory(Path.of("/tmp").toFile())
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process process = new ProcessBuilder(words)
+                    .directory(Path.of("/tmp").toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             if (process.waitFor() != 0) {
                 throw new IllegalStateException(words + " failed");
             }

@@ -64,8 +64,7 @@ public final class Bench {
     }
 
     /// @return the exit code: 1 if something couldn't be measured, 2 for a wrong word
-    private static int compare(Path root, Path scratch, List<String> words)
-            throws IOException, InterruptedException {
+    private static int compare(Path root, Path scratch, List<String> words) throws IOException, InterruptedException {
         Options options;
         try {
             options = Options.of(root, words);
@@ -109,7 +108,8 @@ public final class Bench {
             for (String source : List.of(workload.source("two-sum", Language.JAVA), WRONG)) {
                 ObjectNode judgement = onsite.submit("two-sum", Language.JAVA, source);
                 judgements.put(
-                        judgement.path("verdict").asText(), judgement.without("id").toString());
+                        judgement.path("verdict").asText(),
+                        judgement.without("id").toString());
             }
         }
         var table = new Table();

@@ -13,12 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Build implements AutoCloseable {
     /// A change to any of these calls for a new archive.
     private static final List<String> PACKED =
-            List.of(
-                    "onsite",
-                    "scripts",
-                    "content",
-                    "app/target/app-1.jar",
-                    "app/target/onsite/lib");
+            List.of("onsite", "scripts", "content", "app/target/app-1.jar", "app/target/onsite/lib");
 
     private static final Duration TRAINING_MAX = Duration.ofMinutes(3);
 
@@ -33,8 +28,7 @@ final class Build implements AutoCloseable {
 
     /// @param kept holds archives and installations between runs
     /// @param scratch holds this run's data folders
-    Build(Path checkout, boolean own, Path kept, Path scratch)
-            throws IOException, InterruptedException {
+    Build(Path checkout, boolean own, Path kept, Path scratch) throws IOException, InterruptedException {
         this.checkout = checkout;
         this.own = own;
         this.name = own ? "this build" : commit(checkout);
@@ -166,7 +160,8 @@ final class Build implements AutoCloseable {
 
     private ProcessBuilder launcher(Path data, String... words) {
         ProcessBuilder launcher = Onsite.launcher(installation().resolve("onsite"), data, words);
-        launcher.environment().put("XDG_CACHE_HOME", installation().resolve("cache").toString());
+        launcher.environment()
+                .put("XDG_CACHE_HOME", installation().resolve("cache").toString());
         return launcher;
     }
 

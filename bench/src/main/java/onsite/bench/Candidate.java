@@ -19,8 +19,7 @@ final class Candidate implements AutoCloseable {
     private static final double WAIT_MILLIS = 120_000;
 
     /// Measures the time from the keystroke that submits to the frame that shows the verdict.
-    private static final String WATCH =
-            """
+    private static final String WATCH = """
             (millisMax) => {
               const before = document.getElementById("result").dataset.id;
               window.seen = new Promise((resolve) => {
@@ -56,17 +55,13 @@ final class Candidate implements AutoCloseable {
     Candidate(String address) {
         Path chromium = chromium();
         this.address = address;
-        this.playwright =
-                Playwright.create(
-                        new Playwright.CreateOptions()
-                                .setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        this.browser =
-                playwright
-                        .chromium()
-                        .launch(
-                                new BrowserType.LaunchOptions()
-                                        .setExecutablePath(chromium)
-                                        .setArgs(List.of("--no-sandbox", "--disable-gpu")));
+        this.playwright = Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        this.browser = playwright
+                .chromium()
+                .launch(new BrowserType.LaunchOptions()
+                        .setExecutablePath(chromium)
+                        .setArgs(List.of("--no-sandbox", "--disable-gpu")));
         this.context = browser.newContext();
         context.grantPermissions(List.of("clipboard-read", "clipboard-write"));
         this.page = context.newPage();
@@ -75,18 +70,12 @@ final class Candidate implements AutoCloseable {
 
     private static Path chromium() {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .flatMap(folder ->
-                        Stream.of(
-                                        "chromium",
-                                        "chromium-browser",
-                                        "google-chrome",
-                                        "chromium-headless-shell")
-                                .map(name -> Path.of(folder, name)))
+                .flatMap(folder -> Stream.of("chromium", "chromium-browser", "google-chrome", "chromium-headless-shell")
+                        .map(name -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalStateException(
-                                "No Chromium is on PATH: install it (apt-get install chromium)."));
+                        new IllegalStateException("No Chromium is on PATH: install it (apt-get install chromium)."));
     }
 
     /// Pastes code into a problem's editor, and waits until the page has saved it.
@@ -96,7 +85,8 @@ final class Candidate implements AutoCloseable {
             page.locator(".cm-content").waitFor();
             opened = problem;
         }
-        page.getByLabel(language.label(), new Page.GetByLabelOptions().setExact(true)).check();
+        page.getByLabel(language.label(), new Page.GetByLabelOptions().setExact(true))
+                .check();
         page.evaluate("text => navigator.clipboard.writeText(text)", source);
         page.locator(".cm-content").click();
         page.keyboard().press("Control+a");

@@ -53,13 +53,7 @@ final class Cluster implements AutoCloseable {
             start(servers, new Node(serve, log("server" + i), "Onsite is at", false));
         }
         for (int i = 0; i < options.workers(); i++) {
-            var work =
-                    onsite(
-                            "worker" + i,
-                            hosts.get(i + 1),
-                            "worker",
-                            "--cores",
-                            "" + options.cores());
+            var work = onsite("worker" + i, hosts.get(i + 1), "worker", "--cores", "" + options.cores());
             // `ip netns exec` would hide the cgroups from the sandbox.
             work.command().addAll(0, List.of("nsenter", "--net=/run/netns/" + namespace(i)));
             start(workers, new Node(work, log("worker" + i), "worker \\w+(?=, edition)", false));
@@ -104,10 +98,7 @@ final class Cluster implements AutoCloseable {
         Path data = Files.createDirectory(folder.resolve("postgresql"));
         run(new ProcessBuilder("chown", "postgres", data.toString()));
         run(postgres(programs + "/initdb", "-D", "" + data, "-Uonsite", "-Atrust", "-EUTF8"));
-        Files.writeString(
-                data.resolve("pg_hba.conf"),
-                "host all all 198.18.0.0/16 trust\n",
-                StandardOpenOption.APPEND);
+        Files.writeString(data.resolve("pg_hba.conf"), "host all all 198.18.0.0/16 trust\n", StandardOpenOption.APPEND);
         Files.writeString(
                 data.resolve("postgresql.conf"),
                 """
@@ -116,8 +107,7 @@ final class Cluster implements AutoCloseable {
                 unix_socket_directories = ''
                 lc_messages = 'C'
                 max_connections = %d
-                """
-                        .formatted(port, String.join(",", hosts), 50 + 12 * options.workers()),
+                """.formatted(port, String.join(",", hosts), 50 + 12 * options.workers()),
                 StandardOpenOption.APPEND);
         var server = postgres(programs + "/postgres", "-D", data.toString());
         start(databases, new Node(server, log("postgresql"), "ready to accept connections", true));
@@ -133,8 +123,7 @@ final class Cluster implements AutoCloseable {
         var command = new ProcessBuilder(words);
         command.command().addFirst(options.launcher().toString());
         command.environment().put("ONSITE_HOME", folder.resolve(home).toString());
-        command.environment()
-                .put("ONSITE_DATABASE", "postgresql://onsite@" + host + ":" + port + "/postgres");
+        command.environment().put("ONSITE_DATABASE", "postgresql://onsite@" + host + ":" + port + "/postgres");
         return command;
     }
 
@@ -161,8 +150,7 @@ final class Cluster implements AutoCloseable {
     }
 
     Connection connect() throws SQLException {
-        return DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=onsite");
+        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=onsite");
     }
 
     private static void run(String words) throws IOException, InterruptedException {

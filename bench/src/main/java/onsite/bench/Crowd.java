@@ -29,8 +29,7 @@ final class Crowd {
     private static final double DRAFT_SECONDS = 10;
     private static final double PAGE_SECONDS = 30;
     private static final double RIGHT_SHARE = 0.6;
-    private static final List<String> PAGES =
-            List.of("/today", "/problems", "/progress", "/submissions");
+    private static final List<String> PAGES = List.of("/today", "/problems", "/progress", "/submissions");
 
     /// How long a victim stays dead, and how long after its start waits are still put down to it.
     private static final Duration DOWN = Duration.ofSeconds(10);
@@ -98,12 +97,7 @@ final class Crowd {
         try (var submitting = Executors.newVirtualThreadPerTaskExecutor();
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < students.size(); i++) {
-                practice(
-                        students.get(i),
-                        new Random(i * 7919L).nextLong(),
-                        end,
-                        threads,
-                        submitting);
+                practice(students.get(i), new Random(i * 7919L).nextLong(), end, threads, submitting);
             }
             start(threads, () -> gauges.sampleMetrics(administrator, end));
             start(threads, () -> gauges.sampleLock(end));
@@ -146,55 +140,37 @@ final class Crowd {
         List.of(tally.verdicts, tally.pages, tally.drafts).forEach(spans -> spans.clear());
     }
 
-    private void practice(
-            Student student,
-            long seed,
-            long end,
-            ExecutorService threads,
-            ExecutorService submitting) {
+    private void practice(Student student, long seed, long end, ExecutorService threads, ExecutorService submitting) {
         var random = new Random(seed);
         var work = new AtomicReference<>(solutions.get(random.nextInt(solutions.size())));
         repeat(threads, random.nextLong(), DRAFT_SECONDS, end, () -> student.save(work.get()));
-        repeat(
-                threads,
-                random.nextLong(),
-                PAGE_SECONDS,
-                end,
-                () -> {
-                    int page = random.nextInt(2 * PAGES.size());
-                    student.open(
-                            page < PAGES.size()
-                                    ? PAGES.get(page)
-                                    : "/problems/" + work.get().problem());
-                });
-        repeat(
-                threads,
-                random.nextLong(),
-                60 / options.rate(),
-                end,
-                () -> {
-                    Solutions now = work.get();
-                    boolean right = random.nextDouble() < RIGHT_SHARE;
-                    start(submitting, () -> student.submit(now, right));
-                    if (right) {
-                        work.set(solutions.get(random.nextInt(solutions.size())));
-                    }
-                });
+        repeat(threads, random.nextLong(), PAGE_SECONDS, end, () -> {
+            int page = random.nextInt(2 * PAGES.size());
+            student.open(
+                    page < PAGES.size()
+                            ? PAGES.get(page)
+                            : "/problems/" + work.get().problem());
+        });
+        repeat(threads, random.nextLong(), 60 / options.rate(), end, () -> {
+            Solutions now = work.get();
+            boolean right = random.nextDouble() < RIGHT_SHARE;
+            start(submitting, () -> student.submit(now, right));
+            if (right) {
+                work.set(solutions.get(random.nextInt(solutions.size())));
+            }
+        });
     }
 
     /// With exponential pauses, as people who don't know of each other produce them.
-    private void repeat(
-            ExecutorService threads, long seed, double seconds, long end, Action action) {
+    private void repeat(ExecutorService threads, long seed, double seconds, long end, Action action) {
         var random = new Random(seed);
-        start(
-                threads,
-                () -> {
-                    long next = System.nanoTime();
-                    while ((next += (long) (random.nextExponential() * seconds * 1e9)) < end) {
-                        sleepUntil(next);
-                        attempt(action);
-                    }
-                });
+        start(threads, () -> {
+            long next = System.nanoTime();
+            while ((next += (long) (random.nextExponential() * seconds * 1e9)) < end) {
+                sleepUntil(next);
+                attempt(action);
+            }
+        });
     }
 
     private void killInTurn(long began) throws IOException, InterruptedException, SQLException {
@@ -215,9 +191,8 @@ final class Crowd {
                 Statement statement = connection.createStatement()) {
             for (int i = 0; i < 1000; i++) {
                 try (ResultSet row =
-                        statement.executeQuery(
-                                "select picked_by from jobs where picked and not exists (select 1"
-                                        + " from judgements where submission = task_instance)")) {
+                        statement.executeQuery("select picked_by from jobs where picked and not exists (select 1"
+                                + " from judgements where submission = task_instance)")) {
                     String name = row.next() ? row.getString(1) : "";
                     for (Node worker : cluster.workers) {
                         if (worker.said().equals(name)) {
@@ -245,33 +220,30 @@ final class Crowd {
 
     private String report(long end) throws IOException {
         var text = new StringBuilder();
-        text.append(
-                String.format(
-                        Locale.ROOT,
-                        "%d people for %d s, each submitting %s times a minute; 2 servers; workers: %d,"
-                                + " with --cores %d. %s\n\n",
-                        options.people(),
-                        options.length().toSeconds(),
-                        options.rate(),
-                        options.workers(),
-                        options.cores(),
-                        Machine.description()));
+        text.append(String.format(
+                Locale.ROOT,
+                "%d people for %d s, each submitting %s times a minute; 2 servers; workers: %d,"
+                        + " with --cores %d. %s\n\n",
+                options.people(),
+                options.length().toSeconds(),
+                options.rate(),
+                options.workers(),
+                options.cores(),
+                Machine.description()));
         text.append("| milliseconds | count | p50 | p99 | longest |\n|---|---|---|---|---|\n");
         text.append(Tally.row("verdicts", tally.verdicts, _ -> true));
         text.append(Tally.row("verdicts, calm", tally.verdicts, this::isCalm));
         for (Language language : Language.values()) {
-            text.append(
-                    Tally.row(
-                            "verdicts, calm, " + language.label(),
-                            tally.verdicts,
-                            span -> isCalm(span) && span.what().equals(language.id())));
+            text.append(Tally.row(
+                    "verdicts, calm, " + language.label(),
+                    tally.verdicts,
+                    span -> isCalm(span) && span.what().equals(language.id())));
         }
         for (Span trouble : troubles) {
             String name = "verdicts around killing " + trouble.what();
             text.append(Tally.row(name, tally.verdicts, trouble::overlaps));
         }
-        return text.append(
-                        Tally.row("verdicts after the end", tally.verdicts, it -> it.ended() > end))
+        return text.append(Tally.row("verdicts after the end", tally.verdicts, it -> it.ended() > end))
                 .append(Tally.row("pages, calm", tally.pages, this::isCalm))
                 .append(Tally.row("saved drafts, calm", tally.drafts, this::isCalm))
                 .append(Tally.row("503 responses", tally.refusals, _ -> true))
@@ -284,8 +256,8 @@ final class Crowd {
 
     private String conclusion() throws IOException {
         long lines = 0;
-        for (Node node :
-                Stream.concat(cluster.servers.stream(), cluster.workers.stream()).toList()) {
+        for (Node node : Stream.concat(cluster.servers.stream(), cluster.workers.stream())
+                .toList()) {
             lines += node.log().lines().count();
         }
         return "Read back %d submissions and %d drafts; lost or wrong: %d. Servers and workers logged %d lines.\n%s"

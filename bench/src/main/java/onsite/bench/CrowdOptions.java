@@ -13,36 +13,26 @@ import java.util.Map;
 /// @param problems how many different ones people work on
 /// @param launcher starts Onsite
 record CrowdOptions(
-        Duration length,
-        int people,
-        int workers,
-        int cores,
-        double rate,
-        int problems,
-        boolean kills,
-        Path launcher) {
+        Duration length, int people, int workers, int cores, double rate, int problems, boolean kills, Path launcher) {
 
     /// @throws IllegalArgumentException with a sentence that names the word
     static CrowdOptions of(Path root, List<String> words) {
-        Map<String, String> all =
-                new HashMap<>(
-                        Map.of(
-                                "minutes", "10",
-                                "people", "200",
-                                "workers", "3",
-                                "cores", "1",
-                                "rate", "0.5",
-                                "problems", "8",
-                                "kills", "yes",
-                                "launcher", root.resolve("onsite").toString()));
+        Map<String, String> all = new HashMap<>(Map.of(
+                "minutes", "10",
+                "people", "200",
+                "workers", "3",
+                "cores", "1",
+                "rate", "0.5",
+                "problems", "8",
+                "kills", "yes",
+                "launcher", root.resolve("onsite").toString()));
         for (String word : words) {
             String[] parts = word.split("=", 2);
             if (parts.length < 2 || all.replace(parts[0], parts[1]) == null) {
-                throw new IllegalArgumentException(
-                        "'"
-                                + word
-                                + "' isn't one of minutes=, people=, workers=, cores=, rate=,"
-                                + " problems=, kills= and launcher=.");
+                throw new IllegalArgumentException("'"
+                        + word
+                        + "' isn't one of minutes=, people=, workers=, cores=, rate=,"
+                        + " problems=, kills= and launcher=.");
             }
         }
         if (!all.getOrDefault("kills", "").matches("yes|no")) {
@@ -62,8 +52,7 @@ record CrowdOptions(
     private static double number(Map<String, String> all, String name) {
         String text = all.getOrDefault(name, "");
         if (!text.matches("\\d+(\\.\\d+)?") || Double.parseDouble(text) == 0) {
-            throw new IllegalArgumentException(
-                    name + "= takes a number above 0, not '" + text + "'.");
+            throw new IllegalArgumentException(name + "= takes a number above 0, not '" + text + "'.");
         }
         return Double.parseDouble(text);
     }

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 record Footprint(int processes, long residentBytes, long serverBytes, int serverDescriptors) {
 
     static Footprint of(ProcessHandle server) throws IOException {
-        List<ProcessHandle> all = Stream.concat(Stream.of(server), server.descendants()).toList();
+        List<ProcessHandle> all =
+                Stream.concat(Stream.of(server), server.descendants()).toList();
         long bytes = 0;
         for (ProcessHandle process : all) {
             bytes += residentBytes(process.pid());
         }
-        return new Footprint(
-                all.size(), bytes, residentBytes(server.pid()), descriptors(server.pid()));
+        return new Footprint(all.size(), bytes, residentBytes(server.pid()), descriptors(server.pid()));
     }
 
     /// Falls back on the resident set size if this account may not read the process's mappings.

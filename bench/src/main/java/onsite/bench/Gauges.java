@@ -19,15 +19,12 @@ import java.util.regex.Pattern;
 /// Tells what saturates first: samples the servers' metrics and the lock for writers, and adds up
 /// processor time.
 final class Gauges {
-    private static final Pattern METRIC =
-            Pattern.compile(
-                    "(?m)^(onsite_(?:jobs_waiting|jobs_oldest_seconds|workers_busy|workers_alive))"
-                            + " (\\S+)$");
+    private static final Pattern METRIC = Pattern.compile(
+            "(?m)^(onsite_(?:jobs_waiting|jobs_oldest_seconds|workers_busy|workers_alive))" + " (\\S+)$");
 
     /// The locks for each person's drafts have negative keys.
     private static final String WRITING =
-            "select count(*) from pg_locks where locktype = 'advisory' and granted"
-                    + " and classid::bigint < 2 ^ 31";
+            "select count(*) from pg_locks where locktype = 'advisory' and granted" + " and classid::bigint < 2 ^ 31";
 
     private final Cluster cluster;
     private final Map<String, Double> before;
@@ -76,9 +73,7 @@ final class Gauges {
         seconds.put("the simulated people", Node.seconds(ProcessHandle.current().pid(), false));
         double known = seconds.values().stream().mapToDouble(each -> each).sum();
         String[] ticks = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
-        seconds.put(
-                "compilers, submitted programs, and all else on this machine",
-                sum(ticks, 1, 2, 3, 6, 7) - known);
+        seconds.put("compilers, submitted programs, and all else on this machine", sum(ticks, 1, 2, 3, 6, 7) - known);
         seconds.put("taken by the hypervisor", sum(ticks, 8));
         seconds.put("idle", sum(ticks, 4, 5));
         return seconds;
@@ -101,28 +96,23 @@ final class Gauges {
         Map<String, Double> used = cpuSeconds();
         used.replaceAll((name, now) -> now - before.getOrDefault(name, 0.0));
         double all = used.values().stream().mapToDouble(each -> each).sum();
-        var text =
-                new StringBuilder("| processor time | seconds | share | ms for each verdict |\n");
+        var text = new StringBuilder("| processor time | seconds | share | ms for each verdict |\n");
         text.append("|---|---|---|---|\n");
-        used.forEach((name, seconds) ->
-                text.append(
-                        String.format(
-                                Locale.ROOT,
-                                "| %s | %.0f | %.0f%% | %.0f |\n",
-                                name,
-                                seconds,
-                                100 * seconds / all,
-                                1000 * seconds / Math.max(1, verdicts))));
+        used.forEach((name, seconds) -> text.append(String.format(
+                Locale.ROOT,
+                "| %s | %.0f | %.0f%% | %.0f |\n",
+                name,
+                seconds,
+                100 * seconds / all,
+                1000 * seconds / Math.max(1, verdicts))));
         text.append("\n| sampled | lowest | mean | highest |\n|---|---|---|---|\n");
-        samples.forEach((name, values) ->
-                text.append(
-                        String.format(
-                                Locale.ROOT,
-                                "| %s | %.2f | %.2f | %.2f |\n",
-                                name,
-                                values.getMin(),
-                                values.getAverage(),
-                                values.getMax())));
+        samples.forEach((name, values) -> text.append(String.format(
+                Locale.ROOT,
+                "| %s | %.2f | %.2f | %.2f |\n",
+                name,
+                values.getMin(),
+                values.getAverage(),
+                values.getMax())));
         return text.toString();
     }
 }

@@ -52,12 +52,10 @@ final class GeneratedJournal {
         addOwnExercises();
         apply();
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
-        String target =
-                """
+        String target = """
                 {"company":"meta","level":"senior","date":"%s","minutesADay":120,"daysOff":[],\
                 "datesOff":[],"languages":["java"],"known":[],"startedOn":"%s","at":%d}\
-                """
-                        .formatted(today.plusWeeks(8), today.minusWeeks(2), end);
+                """.formatted(today.plusWeeks(8), today.minusWeeks(2), end);
         entries.add(new Entry("target", "", target, end));
         entries.sort(Comparator.comparingLong(Entry::at));
     }
@@ -71,15 +69,14 @@ final class GeneratedJournal {
     }
 
     private void done(String cause, String exercise, String rating, String reason, long at) {
-        String body =
-                "{\"cause\":\"%s\",\"exercise\":\"%s\",\"rating\":%s,\"reason\":\"%s\",\"spent\":%d,\"at\":%d}"
-                        .formatted(
-                                cause,
-                                exercise,
-                                rating.isEmpty() ? "null" : '"' + rating + '"',
-                                reason,
-                                exercise.startsWith("card:") ? 12_000 : 600_000,
-                                at);
+        String body = "{\"cause\":\"%s\",\"exercise\":\"%s\",\"rating\":%s,\"reason\":\"%s\",\"spent\":%d,\"at\":%d}"
+                .formatted(
+                        cause,
+                        exercise,
+                        rating.isEmpty() ? "null" : '"' + rating + '"',
+                        reason,
+                        exercise.startsWith("card:") ? 12_000 : 600_000,
+                        at);
         entries.add(new Entry("done", cause, body, at));
     }
 
@@ -94,8 +91,7 @@ final class GeneratedJournal {
         for (Path problem : sorted(catalog)) {
             Path file = problem.resolve("submissions/accepted/Solution.java");
             if (Files.exists(file)) {
-                String files =
-                        JSON.writeValueAsString(Map.of("Solution.java", Files.readString(file)));
+                String files = JSON.writeValueAsString(Map.of("Solution.java", Files.readString(file)));
                 solutions.add(Map.entry(problem.getFileName().toString(), files));
             }
         }
@@ -103,13 +99,7 @@ final class GeneratedJournal {
             var solution = solutions.get(random.nextInt(solutions.size()));
             long at = at(i, SUBMISSIONS);
             boolean right = random.nextInt(3) == 0;
-            var each =
-                    new Submitted(
-                            id(at),
-                            solution.getKey(),
-                            solution.getValue(),
-                            right ? "AC" : "WA",
-                            at);
+            var each = new Submitted(id(at), solution.getKey(), solution.getValue(), right ? "AC" : "WA", at);
             submissions.add(each);
             done(
                     each.id(),
@@ -124,9 +114,7 @@ final class GeneratedJournal {
         List<String> cards = new ArrayList<>();
         for (Path deck : sorted(decks)) {
             if (deck.toString().endsWith(".yaml")) {
-                CARD.matcher(Files.readString(deck))
-                        .results()
-                        .forEach(found -> cards.add("card:" + found.group(1)));
+                CARD.matcher(Files.readString(deck)).results().forEach(found -> cards.add("card:" + found.group(1)));
             }
         }
         for (int i = 0; i < REVIEWS; i++) {
@@ -141,12 +129,10 @@ final class GeneratedJournal {
         for (int i = 0; i < OWN_EXERCISES; i++) {
             long at = at(i, OWN_EXERCISES);
             String id = id(at);
-            String body =
-                    """
+            String body = """
                     {"id":"%s","name":"Exercise %d","link":"https://example.com/%d","topic":"%s",\
                     "difficulty":"medium","minutes":30,"at":%d}\
-                    """
-                            .formatted(id, i, i, i % 3 == 0 ? "arrays" : "heaps", at);
+                    """.formatted(id, i, i, i % 3 == 0 ? "arrays" : "heaps", at);
             entries.add(new Entry("own-exercise", id, body, at));
             if (i % 2 == 0) {
                 done("own:" + id + "@" + (at + 1), "own:" + id, "good", "", at + 1);
@@ -160,13 +146,11 @@ final class GeneratedJournal {
             String id = id(at(i, APPLICATIONS));
             for (int step = 0; step <= i % stages.size(); step++) {
                 long at = at(i, APPLICATIONS) + step * 3_600_000L;
-                String body =
-                        """
+                String body = """
                         {"after":{"company":"Company %d","role":"Backend engineer","stage":"%s",\
                         "outcome":"open","contact":"","email":"","topic":"","notes":"","next":null},\
                         "sent":null,"at":%d,"on":null}\
-                        """
-                                .formatted(i, stages.get(step), at);
+                        """.formatted(i, stages.get(step), at);
                 entries.add(new Entry("application", id + "/" + at, body, at));
             }
         }
@@ -181,16 +165,13 @@ final class GeneratedJournal {
     /// Adds it to a database that Onsite has created, without an import.
     void fill(Path database) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database);
-                PreparedStatement entry =
-                        connection.prepareStatement(
-                                "insert into entries (person, kind, id, body, at) values (1, ?, ?, ?, ?)");
-                PreparedStatement submission =
-                        connection.prepareStatement(
-                                "insert into submissions (person, language, scope, id, exercise, files, at)"
-                                        + " values (1, 'java', 'all', ?, ?, ?, ?)");
-                PreparedStatement judgement =
-                        connection.prepareStatement(
-                                "insert into judgements (submission, verdict, judgement, at) values (?, ?, ?, ?)")) {
+                PreparedStatement entry = connection.prepareStatement(
+                        "insert into entries (person, kind, id, body, at) values (1, ?, ?, ?, ?)");
+                PreparedStatement submission = connection.prepareStatement(
+                        "insert into submissions (person, language, scope, id, exercise, files, at)"
+                                + " values (1, 'java', 'all', ?, ?, ?, ?)");
+                PreparedStatement judgement = connection.prepareStatement(
+                        "insert into judgements (submission, verdict, judgement, at) values (?, ?, ?, ?)")) {
             connection.setAutoCommit(false);
             for (Entry each : entries) {
                 insert(entry, each.kind(), each.id(), each.body(), each.at());
@@ -218,9 +199,8 @@ final class GeneratedJournal {
                     out,
                     "entries",
                     entries,
-                    each ->
-                            "{\"kind\":\"%s\",\"id\":\"%s\",\"body\":%s,\"at\":%d}"
-                                    .formatted(each.kind(), each.id(), each.body(), each.at()));
+                    each -> "{\"kind\":\"%s\",\"id\":\"%s\",\"body\":%s,\"at\":%d}"
+                            .formatted(each.kind(), each.id(), each.body(), each.at()));
             list(
                     out,
                     "submissions",
@@ -232,16 +212,13 @@ final class GeneratedJournal {
                     out,
                     "judgements",
                     submissions,
-                    each ->
-                            "{\"submission\":\"%s\",\"verdict\":\"%s\",\"judgement\":%s,\"at\":%d}"
-                                    .formatted(
-                                            each.id(), each.verdict(), judgement(each), each.at()));
+                    each -> "{\"submission\":\"%s\",\"verdict\":\"%s\",\"judgement\":%s,\"at\":%d}"
+                            .formatted(each.id(), each.verdict(), judgement(each), each.at()));
             out.write("}\n");
         }
     }
 
-    private static <T> void list(Writer out, String name, List<T> rows, Function<T, String> json)
-            throws IOException {
+    private static <T> void list(Writer out, String name, List<T> rows, Function<T, String> json) throws IOException {
         out.write(",\"" + name + "\":[");
         for (int i = 0; i < rows.size(); i++) {
             out.write((i == 0 ? "\n" : ",\n") + json.apply(rows.get(i)));

@@ -32,8 +32,7 @@ final class Group {
     }
 
     /// @param kind of exercise, for the table
-    private record Work(
-            String kind, String exercise, Language language, Map<String, String> files) {}
+    private record Work(String kind, String exercise, Language language, Map<String, String> files) {}
 
     private record Judged(Work work, String verdict, double millis) {}
 
@@ -59,16 +58,14 @@ final class Group {
         }
         List<Judged> together = together(people);
         System.out.println(
-                "| kind | alone, p50 | together, p50 | slowest | verdicts | changed |\n"
-                        + "|---|--:|--:|--:|--:|--:|");
+                "| kind | alone, p50 | together, p50 | slowest | verdicts | changed |\n" + "|---|--:|--:|--:|--:|--:|");
         for (String kind : List.of("kata", "object design", "problem")) {
             Samples before = samples(alone, kind);
             Samples after = samples(together, kind);
-            long changed =
-                    together.stream()
-                            .filter(each -> each.work().kind().equals(kind))
-                            .filter(each -> !each.verdict().equals(verdicts.get(each.work())))
-                            .count();
+            long changed = together.stream()
+                    .filter(each -> each.work().kind().equals(kind))
+                    .filter(each -> !each.verdict().equals(verdicts.get(each.work())))
+                    .count();
             System.out.printf(
                     Locale.ROOT,
                     "| %s | %.2f s | %.2f s | %.2f s | %d | %d |%n",
@@ -76,35 +73,33 @@ final class Group {
                     before.millis(0.5) / 1e3,
                     after.millis(0.5) / 1e3,
                     after.millis(1) / 1e3,
-                    together.stream().filter(each -> each.work().kind().equals(kind)).count(),
+                    together.stream()
+                            .filter(each -> each.work().kind().equals(kind))
+                            .count(),
                     changed);
         }
     }
 
     private static Samples samples(List<Judged> all, String kind) {
         var samples = new Samples();
-        all.stream()
-                .filter(each -> each.work().kind().equals(kind))
-                .forEach(each -> samples.add(each.millis()));
+        all.stream().filter(each -> each.work().kind().equals(kind)).forEach(each -> samples.add(each.millis()));
         return samples;
     }
 
-    private List<Judged> together(List<List<Work>> people)
-            throws InterruptedException, ExecutionException {
+    private List<Judged> together(List<List<Work>> people) throws InterruptedException, ExecutionException {
         var all = new ArrayList<Judged>();
         try (var threads = Executors.newFixedThreadPool(people.size())) {
             var running = new ArrayList<Future<List<Judged>>>();
             for (List<Work> person : people) {
-                running.add(
-                        threads.submit(() -> {
-                            var judged = new ArrayList<Judged>();
-                            for (int round = 0; round < ROUNDS; round++) {
-                                for (Work work : person) {
-                                    judged.add(judged(work));
-                                }
-                            }
-                            return judged;
-                        }));
+                running.add(threads.submit(() -> {
+                    var judged = new ArrayList<Judged>();
+                    for (int round = 0; round < ROUNDS; round++) {
+                        for (Work work : person) {
+                            judged.add(judged(work));
+                        }
+                    }
+                    return judged;
+                }));
             }
             for (Future<List<Judged>> person : running) {
                 all.addAll(person.get());
@@ -143,7 +138,8 @@ final class Group {
         String id = "object:" + slug + "-stage-1";
         Work right = work("object design", id, Language.JAVA, stage.resolve("solution"));
         var files = new TreeMap<>(right.files());
-        files.putAll(work("", id, Language.JAVA, first(stage.resolve("wrong"), "")).files());
+        files.putAll(
+                work("", id, Language.JAVA, first(stage.resolve("wrong"), "")).files());
         return List.of(right, new Work(right.kind(), id, Language.JAVA, files));
     }
 
@@ -152,8 +148,7 @@ final class Group {
         Path right = submissions.resolve("accepted").resolve(language.fileName());
         String name = language.fileName();
         Path wrong = first(submissions.resolve("wrong_answer"), name.substring(name.indexOf('.')));
-        return List.of(
-                work("problem", slug, language, right), work("problem", slug, language, wrong));
+        return List.of(work("problem", slug, language, right), work("problem", slug, language, wrong));
     }
 
     /// The first file or folder whose name contains the text.
@@ -165,8 +160,7 @@ final class Group {
         }
     }
 
-    private static Work work(String kind, String exercise, Language language, Path source)
-            throws IOException {
+    private static Work work(String kind, String exercise, Language language, Path source) throws IOException {
         var files = new TreeMap<String, String>();
         if (!Files.isDirectory(source)) {
             files.put(language.fileName(), Files.readString(source));

@@ -40,14 +40,15 @@ final class Idle {
     /// The columns user, nice, system, irq and softirq of all cores.
     private static long busyTicks() throws IOException {
         String[] columns = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
-        return IntStream.of(1, 2, 3, 6, 7).mapToLong(i -> Long.parseLong(columns[i])).sum();
+        return IntStream.of(1, 2, 3, 6, 7)
+                .mapToLong(i -> Long.parseLong(columns[i]))
+                .sum();
     }
 
     Optional<String> warning() {
         return timeouts == 0
                 ? Optional.empty()
                 : Optional.of(
-                        "The machine stayed busy in %d of %d pauses between measurements."
-                                .formatted(timeouts, waits));
+                        "The machine stayed busy in %d of %d pauses between measurements.".formatted(timeouts, waits));
     }
 }

@@ -23,28 +23,27 @@ import onsite.exercise.Language;
 /// Measures pages, an import and crashes with [GeneratedJournal]. A measurement that takes too long
 /// is cut off, and its row says so.
 final class LargeJournalBench {
-    private static final List<String> PAGES =
-            List.of(
-                    "/today",
-                    "/practice",
-                    "/problems",
-                    "/problems/two-sum",
-                    "/problems/two-sum/submissions",
-                    "/submissions",
-                    "/review",
-                    "/progress",
-                    "/plan",
-                    "/roadmap",
-                    "/applications",
-                    "/offers",
-                    "/day",
-                    "/mocks",
-                    "/questions",
-                    "/questions/url-shortener",
-                    "/stories",
-                    "/practice/card",
-                    "/search?q=exercise",
-                    "/setup");
+    private static final List<String> PAGES = List.of(
+            "/today",
+            "/practice",
+            "/problems",
+            "/problems/two-sum",
+            "/problems/two-sum/submissions",
+            "/submissions",
+            "/review",
+            "/progress",
+            "/plan",
+            "/roadmap",
+            "/applications",
+            "/offers",
+            "/day",
+            "/mocks",
+            "/questions",
+            "/questions/url-shortener",
+            "/stories",
+            "/practice/card",
+            "/search?q=exercise",
+            "/setup");
     private static final String DRAFT = "/api/v1/drafts/two-sum/java";
     private static final int VISITS = 3;
     private static final int BROWSERS = 50;
@@ -155,11 +154,7 @@ final class LargeJournalBench {
                 visits.addSince(began);
             }
             System.err.printf(
-                    Locale.ROOT,
-                    "%s: %.0f ms, at most %.0f ms%n",
-                    page,
-                    visits.millis(0.5),
-                    visits.millis(1));
+                    Locale.ROOT, "%s: %.0f ms, at most %.0f ms%n", page, visits.millis(0.5), visits.millis(1));
             if (visits.millis(0.5) > slowest) {
                 slowest = visits.millis(0.5);
                 where = " (`" + page + "`)";
@@ -184,22 +179,17 @@ final class LargeJournalBench {
                 shown &= visit.get();
             }
         }
-        row(
-                BROWSERS + " browsers at once, until the last has its page",
-                shown,
-                since(began),
-                "",
-                1_000);
+        row(BROWSERS + " browsers at once, until the last has its page", shown, since(began), "", 1_000);
     }
 
     /// @param end of the whole run
-    void kills(Workload workload, Deadline end)
-            throws IOException, InterruptedException, SQLException {
+    void kills(Workload workload, Deadline end) throws IOException, InterruptedException, SQLException {
         int kills = 0;
         for (; kills < KILLS && !end.plus(Duration.ofSeconds(-8)).isOver(); kills++) {
             try (Onsite onsite = Onsite.start(root, home)) {
                 for (int i = 0; i < SUBMISSIONS_A_KILL; i++) {
-                    String problem = workload.problems().get(i % workload.problems().size());
+                    String problem =
+                            workload.problems().get(i % workload.problems().size());
                     String source = workload.source(problem, Language.JAVA);
                     onsite.hand(problem, Language.JAVA, Map.of(Language.JAVA.fileName(), source));
                 }
@@ -225,9 +215,8 @@ final class LargeJournalBench {
     private int waiting() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database());
                 Statement statement = connection.createStatement();
-                ResultSet row =
-                        statement.executeQuery(
-                                "select (select count(*) from submissions) - count(*) from judgements")) {
+                ResultSet row = statement.executeQuery(
+                        "select (select count(*) from submissions) - count(*) from judgements")) {
             row.next();
             return row.getInt(1);
         }

@@ -27,9 +27,7 @@ final class Node {
     /// @param ready what it prints when it has started
     /// @param withChildren whether its child processes are parts of it, as PostgreSQL's are
     Node(ProcessBuilder command, Path log, String ready, boolean withChildren) {
-        this.command =
-                command.redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        this.command = command.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         this.log = log;
         this.ready = Pattern.compile(ready);
         this.withChildren = withChildren;
@@ -48,8 +46,7 @@ final class Node {
                 said = found.group();
                 return;
             }
-            if (Objects.requireNonNull(process).waitFor(100, TimeUnit.MILLISECONDS)
-                    || System.nanoTime() > end) {
+            if (Objects.requireNonNull(process).waitFor(100, TimeUnit.MILLISECONDS) || System.nanoTime() > end) {
                 throw new IOException(log.getFileName() + " shows no start:\n" + log());
             }
         }
@@ -83,7 +80,10 @@ final class Node {
         }
         double seconds = earlierSeconds + seconds(running.pid(), withChildren);
         return withChildren
-                ? seconds + running.descendants().mapToDouble(it -> seconds(it.pid(), false)).sum()
+                ? seconds
+                        + running.descendants()
+                                .mapToDouble(it -> seconds(it.pid(), false))
+                                .sum()
                 : seconds;
     }
 

@@ -61,8 +61,7 @@ final class Onsite implements AutoCloseable {
         var builder = new ProcessBuilder(root.resolve("onsite").toString());
         builder.command().addAll(List.of(words));
         // These would lead to the user's real data.
-        List.of("ONSITE_DATABASE", "ONSITE_CONTENT", "ONSITE_MODELS")
-                .forEach(builder.environment()::remove);
+        List.of("ONSITE_DATABASE", "ONSITE_CONTENT", "ONSITE_MODELS").forEach(builder.environment()::remove);
         builder.environment().put("ONSITE_HOME", home.toString());
         return builder;
     }
@@ -81,10 +80,7 @@ final class Onsite implements AutoCloseable {
         Matcher matcher = ADDRESS.matcher(line == null ? "" : line);
         if (!matcher.find()) {
             process.destroy();
-            throw new IOException(
-                    "the server did not start: "
-                            + line
-                            + Files.readString(home.resolve("server.log")));
+            throw new IOException("the server did not start: " + line + Files.readString(home.resolve("server.log")));
         }
         return new Onsite(process, matcher.group());
     }
@@ -111,10 +107,9 @@ final class Onsite implements AutoCloseable {
     }
 
     void form(String path, Map<String, String> fields) throws IOException, InterruptedException {
-        String body =
-                fields.entrySet().stream()
-                        .map(field -> field.getKey() + "=" + encoded(field.getValue()))
-                        .collect(Collectors.joining("&"));
+        String body = fields.entrySet().stream()
+                .map(field -> field.getKey() + "=" + encoded(field.getValue()))
+                .collect(Collectors.joining("&"));
         post(path, "application/x-www-form-urlencoded", body.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -131,8 +126,7 @@ final class Onsite implements AutoCloseable {
         return HttpRequest.newBuilder(URI.create(address + path)).timeout(WAIT_MAX);
     }
 
-    private String require(HttpRequest.Builder request, int statusMax)
-            throws IOException, InterruptedException {
+    private String require(HttpRequest.Builder request, int statusMax) throws IOException, InterruptedException {
         var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() > statusMax) {
             throw new IOException(response.uri().getPath() + " returns " + response.statusCode());
@@ -144,16 +138,13 @@ final class Onsite implements AutoCloseable {
     ///
     /// @return false if it didn't come in time
     boolean visit(String path, Deadline deadline) throws IOException, InterruptedException {
-        return send(
-                HttpRequest.newBuilder(URI.create(address + path)).header("Accept", "text/html"),
-                deadline);
+        return send(HttpRequest.newBuilder(URI.create(address + path)).header("Accept", "text/html"), deadline);
     }
 
     /// Saves a draft.
     ///
     /// @return false if it wasn't confirmed in time
-    boolean save(String path, String source, Deadline deadline)
-            throws IOException, InterruptedException {
+    boolean save(String path, String source, Deadline deadline) throws IOException, InterruptedException {
         String body = json.writeValueAsString(Map.of("source", source));
         return send(
                 HttpRequest.newBuilder(URI.create(address + path))
@@ -171,15 +162,11 @@ final class Onsite implements AutoCloseable {
                 deadline);
     }
 
-    private boolean send(HttpRequest.Builder request, Deadline deadline)
-            throws IOException, InterruptedException {
+    private boolean send(HttpRequest.Builder request, Deadline deadline) throws IOException, InterruptedException {
         try {
             HttpResponse<Void> response =
-                    http.send(
-                            request.timeout(deadline.left()).build(),
-                            HttpResponse.BodyHandlers.discarding());
-            boolean posted =
-                    response.request().method().equals("POST") && response.statusCode() == 303;
+                    http.send(request.timeout(deadline.left()).build(), HttpResponse.BodyHandlers.discarding());
+            boolean posted = response.request().method().equals("POST") && response.statusCode() == 303;
             if (response.statusCode() / 100 != 2 && response.statusCode() != 503 && !posted) {
                 throw new IOException(response.uri() + " returns " + response.statusCode());
             }
@@ -190,18 +177,14 @@ final class Onsite implements AutoCloseable {
     }
 
     /// Submits a solution and waits for its judgement.
-    ObjectNode submit(String problem, Language language, String source)
-            throws IOException, InterruptedException {
-        String body =
-                json.writeValueAsString(
-                        Map.of("problem", problem, "language", language.id(), "source", source));
-        HttpResponse<String> response =
-                http.send(
-                        HttpRequest.newBuilder(URI.create(address + "/api/v1/submissions"))
-                                .header("Content-Type", "application/json")
-                                .POST(HttpRequest.BodyPublishers.ofString(body))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+    ObjectNode submit(String problem, Language language, String source) throws IOException, InterruptedException {
+        String body = json.writeValueAsString(Map.of("problem", problem, "language", language.id(), "source", source));
+        HttpResponse<String> response = http.send(
+                HttpRequest.newBuilder(URI.create(address + "/api/v1/submissions"))
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() != 200) {
             throw new IOException("a submission was answered " + response.body());
         }
@@ -211,22 +194,19 @@ final class Onsite implements AutoCloseable {
     /// Submits files, and waits only until they're stored.
     ///
     /// @return where its events are
-    URI hand(String exercise, Language language, Map<String, String> files)
-            throws IOException, InterruptedException {
-        String body =
-                json.writeValueAsString(
-                        Map.of("problem", exercise, "language", language.id(), "files", files));
-        HttpResponse<String> accepted =
-                http.send(
-                        request("/api/v1/submissions?wait=false")
-                                .header("Content-Type", "application/json")
-                                .POST(HttpRequest.BodyPublishers.ofString(body))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+    URI hand(String exercise, Language language, Map<String, String> files) throws IOException, InterruptedException {
+        String body = json.writeValueAsString(Map.of("problem", exercise, "language", language.id(), "files", files));
+        HttpResponse<String> accepted = http.send(
+                request("/api/v1/submissions?wait=false")
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
         if (accepted.statusCode() != 202) {
             throw new IOException("a submission was answered " + accepted.body());
         }
-        return URI.create(address + json.readTree(accepted.body()).path("events").asText());
+        return URI.create(
+                address + json.readTree(accepted.body()).path("events").asText());
     }
 
     /// Submits files and waits until people see the verdict, which may not be explained yet.
@@ -235,18 +215,15 @@ final class Onsite implements AutoCloseable {
         Deadline end = Deadline.in(WAIT_MAX);
         long began = System.nanoTime();
         URI events = hand(exercise, language, files);
-        try (Stream<String> lines =
-                http.send(
-                                HttpRequest.newBuilder(events).timeout(WAIT_MAX).build(),
-                                HttpResponse.BodyHandlers.ofLines())
-                        .body()) {
+        try (Stream<String> lines = http.send(
+                        HttpRequest.newBuilder(events).timeout(WAIT_MAX).build(), HttpResponse.BodyHandlers.ofLines())
+                .body()) {
             // The server sends a line at least every 15 seconds.
-            String data =
-                    lines.takeWhile(_ -> !end.isOver())
-                            .dropWhile(line -> !line.matches("event: (explaining|verdict)"))
-                            .skip(1)
-                            .findFirst()
-                            .orElseThrow(() -> new IOException("no verdict on " + exercise));
+            String data = lines.takeWhile(_ -> !end.isOver())
+                    .dropWhile(line -> !line.matches("event: (explaining|verdict)"))
+                    .skip(1)
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("no verdict on " + exercise));
             double millis = Samples.millisSince(began);
             return new Judged(json.readTree(data.substring("data: ".length())), millis);
         }

@@ -12,38 +12,36 @@ import onsite.exercise.Language;
 /// The words after `bench/run`, such as `against=../old rows=api,floor languages=go 6`.
 ///
 /// @param other a checkout that has been built
-record Options(
-        Optional<Path> other, Set<Bar> bars, List<Language> languages, List<String> problems) {
+record Options(Optional<Path> other, Set<Bar> bars, List<Language> languages, List<String> problems) {
 
     /// One problem of each kind in turn, so that a shorter run has the same mix: array, string,
     /// grid, linked list, tree, class. Of each kind, these four have the slugs with the lowest
     /// SHA-256, which has nothing to do with speed.
-    private static final List<String> PROBLEMS =
-            List.of(
-                    "window-maximum",
-                    "task-scheduler",
-                    "valid-sudoku",
-                    "convert-binary-number-in-a-linked-list-to-integer",
-                    "valid-search-tree",
-                    "kth-largest-element-in-a-stream",
-                    "plus-one",
-                    "string-to-integer-atoi",
-                    "spiral-matrix",
-                    "middle-of-list",
-                    "convert-sorted-array-to-binary-search-tree",
-                    "trie",
-                    "missing-number",
-                    "exam-seating",
-                    "set-matrix-zeroes",
-                    "reorder-list",
-                    "diameter-of-binary-tree",
-                    "design-twitter",
-                    "max-window-sum",
-                    "word-ladder",
-                    "max-area-of-island",
-                    "swap-pairs",
-                    "serialize-and-deserialize-binary-tree",
-                    "min-stack");
+    private static final List<String> PROBLEMS = List.of(
+            "window-maximum",
+            "task-scheduler",
+            "valid-sudoku",
+            "convert-binary-number-in-a-linked-list-to-integer",
+            "valid-search-tree",
+            "kth-largest-element-in-a-stream",
+            "plus-one",
+            "string-to-integer-atoi",
+            "spiral-matrix",
+            "middle-of-list",
+            "convert-sorted-array-to-binary-search-tree",
+            "trie",
+            "missing-number",
+            "exam-seating",
+            "set-matrix-zeroes",
+            "reorder-list",
+            "diameter-of-binary-tree",
+            "design-twitter",
+            "max-window-sum",
+            "word-ladder",
+            "max-area-of-island",
+            "swap-pairs",
+            "serialize-and-deserialize-binary-tree",
+            "min-stack");
 
     static final int KINDS = 6;
 
@@ -67,11 +65,10 @@ record Options(
             } else if (Files.exists(root.resolve("content/problems/" + word + "/problem.yaml"))) {
                 named.add(word);
             } else {
-                throw new IllegalArgumentException(
-                        "'"
-                                + word
-                                + "' isn't against=, rows=, languages=, a number of problems, or"
-                                + " a problem's slug.");
+                throw new IllegalArgumentException("'"
+                        + word
+                        + "' isn't against=, rows=, languages=, a number of problems, or"
+                        + " a problem's slug.");
             }
         }
         if (bars.isEmpty()) {
@@ -83,8 +80,7 @@ record Options(
 
     private static Path built(Path checkout) {
         if (!Files.isRegularFile(checkout.resolve("app/target/app-1.jar"))) {
-            throw new IllegalArgumentException(
-                    checkout + " isn't a built checkout. Run ./onsite --help in it first.");
+            throw new IllegalArgumentException(checkout + " isn't a built checkout. Run ./onsite --help in it first.");
         }
         return checkout;
     }

@@ -22,11 +22,10 @@ final class Programs {
         // A pipe would stay open as long as anything that the program left in the background.
         Path log = Files.createTempFile("onsite-bench", ".log");
         try {
-            Process process =
-                    command.redirectInput(new File("/dev/null"))
-                            .redirectErrorStream(true)
-                            .redirectOutput(log.toFile())
-                            .start();
+            Process process = command.redirectInput(new File("/dev/null"))
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
             String name = new File(command.command().getFirst()).getName();
             if (!process.waitFor(MINUTES_MAX, TimeUnit.MINUTES)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -35,8 +34,7 @@ final class Programs {
             }
             String printed = Files.readString(log).strip();
             if (process.exitValue() != 0) {
-                throw new IOException(
-                        name + " exited with " + process.exitValue() + ": " + printed);
+                throw new IOException(name + " exited with " + process.exitValue() + ": " + printed);
             }
             return printed;
         } finally {

@@ -33,12 +33,11 @@ final class Responsiveness {
     private static final Duration RESPONSE_MAX = Duration.ofSeconds(5);
 
     /// No exercise has all the words of any of these, so they need the model.
-    private static final List<String> SEARCHES =
-            List.of(
-                    "pay+a+bill+with+as+few+banknotes+as+possible",
-                    "throw+away+whatever+nobody+has+touched+lately",
-                    "count+the+patches+of+dry+ground+on+an+ocean+chart",
-                    "quarrel+with+my+boss+about+a+slipping+launch");
+    private static final List<String> SEARCHES = List.of(
+            "pay+a+bill+with+as+few+banknotes+as+possible",
+            "throw+away+whatever+nobody+has+touched+lately",
+            "count+the+patches+of+dry+ground+on+an+ocean+chart",
+            "quarrel+with+my+boss+about+a+slipping+launch");
 
     private static final int APPLICATIONS = 6_000;
     private static final String QUESTION = "question:led-a-project";
@@ -73,8 +72,7 @@ final class Responsiveness {
         measure(builds, "transcribing", List.of("hearing"), Responsiveness::transcribe);
     }
 
-    private void measure(List<Build> builds, String name, List<String> models, Work work)
-            throws InterruptedException {
+    private void measure(List<Build> builds, String name, List<String> models, Work work) throws InterruptedException {
         System.err.println("pages and saves while " + name);
         Row row = results.row(Bar.BUSY, name);
         for (Build build : builds) {
@@ -97,8 +95,7 @@ final class Responsiveness {
             idle.await();
             Times usual = probe(onsite, _ -> Thread.sleep(USUAL));
             Times busy = probe(onsite, work);
-            boolean page =
-                    busy.pageMillis() / usual.pageMillis() > busy.saveMillis() / usual.saveMillis();
+            boolean page = busy.pageMillis() / usual.pageMillis() > busy.saveMillis() / usual.saveMillis();
             row.add(build, page ? busy.pageMillis() : busy.saveMillis());
             row.addBaseline(build, page ? usual.pageMillis() : usual.saveMillis());
             if (busy.cutOff()) {
@@ -116,18 +113,16 @@ final class Responsiveness {
                 .orElseThrow(() -> new IOException(path + " is missing; run ./check install"));
     }
 
-    private static Times probe(Onsite onsite, Work work)
-            throws InterruptedException, ExecutionException {
+    private static Times probe(Onsite onsite, Work work) throws InterruptedException, ExecutionException {
         List<Future<Double>> pages = new ArrayList<>();
         List<Future<Double>> saves = new ArrayList<>();
         Deadline end = Deadline.in(WORK_MAX);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            Future<Boolean> working =
-                    threads.submit(() -> {
-                        work.run(onsite);
-                        return true;
-                    });
+            Future<Boolean> working = threads.submit(() -> {
+                work.run(onsite);
+                return true;
+            });
             Callable<Boolean> page = () -> onsite.visit(PAGE, Deadline.in(RESPONSE_MAX));
             do {
                 pages.add(threads.submit(() -> millis(page)));
@@ -152,8 +147,7 @@ final class Responsiveness {
         return request.call() ? Samples.millisSince(began) : (double) RESPONSE_MAX.toMillis();
     }
 
-    private static double percentile95(List<Future<Double>> requests)
-            throws InterruptedException, ExecutionException {
+    private static double percentile95(List<Future<Double>> requests) throws InterruptedException, ExecutionException {
         var samples = new Samples();
         for (Future<Double> request : requests) {
             samples.add(request.get());

@@ -59,10 +59,9 @@ final class Results {
     /// Short enough for a cell.
     private static String reason(Exception e) {
         Throwable cause = e instanceof ExecutionException ? e.getCause() : null;
-        String why =
-                String.valueOf(cause == null ? e : cause)
-                        .replaceFirst("^java\\.io\\.IOException: ", "")
-                        .replaceAll("[\\s|]+", " ");
+        String why = String.valueOf(cause == null ? e : cause)
+                .replaceFirst("^java\\.io\\.IOException: ", "")
+                .replaceAll("[\\s|]+", " ");
         return why.substring(0, Math.min(why.length(), REASON_CHARACTERS_MAX));
     }
 
@@ -77,9 +76,7 @@ final class Results {
         lines.add("|---|--:|--:|--:|---|---|");
         for (Bar bar : Bar.values()) {
             if (wanted.contains(bar)) {
-                rows.values().stream()
-                        .filter(row -> row.bar() == bar)
-                        .forEach(row -> lines.add(row.text()));
+                rows.values().stream().filter(row -> row.bar() == bar).forEach(row -> lines.add(row.text()));
             }
         }
         otherFailures.forEach(failure -> lines.add("\n" + failure));

@@ -59,8 +59,7 @@ final class Row {
         if (own.hasBaseline()) {
             return OptionalDouble.of(own.values.median() / own.baselines.median());
         }
-        boolean paired =
-                own.isMeasured() && other.isMeasured() && own.values.size() == other.values.size();
+        boolean paired = own.isMeasured() && other.isMeasured() && own.values.size() == other.values.size();
         return bar.comparesBuilds() && paired
                 ? OptionalDouble.of(own.values.median() / other.values.median())
                 : OptionalDouble.empty();
@@ -76,13 +75,7 @@ final class Row {
             holds = bar.holds(variant, ratio.getAsDouble()) ? "yes" : "**no**";
         }
         return "| %s | %s | %s | %s | %s | %s |"
-                .formatted(
-                        bar.label(variant),
-                        text(own),
-                        text(other),
-                        figure,
-                        bar.text(variant),
-                        holds);
+                .formatted(bar.label(variant), text(own), text(other), figure, bar.text(variant), holds);
     }
 
     private String text(Cell cell) {

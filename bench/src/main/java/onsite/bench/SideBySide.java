@@ -98,13 +98,12 @@ final class SideBySide {
         Row row = results.row(Bar.RATE, language.label());
         int count = Math.max(RATE_VERDICTS_MIN, 2 * workload.problems().size());
         for (Build build : order) {
-            Results.Step step =
-                    () -> {
-                        Onsite onsite = build.server();
-                        Workload.Client client = slug -> workload.submit(onsite, slug, language);
-                        idle.await();
-                        row.add(build, workload.rate(count, client));
-                    };
+            Results.Step step = () -> {
+                Onsite onsite = build.server();
+                Workload.Client client = slug -> workload.submit(onsite, slug, language);
+                idle.await();
+                row.add(build, workload.rate(count, client));
+            };
             results.attempt(build, step, row);
         }
     }

@@ -40,12 +40,12 @@ final class Soak {
     private static void submit(Onsite onsite, Workload workload, String problem)
             throws IOException, InterruptedException {
         String source = workload.source(problem, Language.JAVA);
-        String verdict = onsite.submit(problem, Language.JAVA, source).path("verdict").asText();
+        String verdict =
+                onsite.submit(problem, Language.JAVA, source).path("verdict").asText();
         Workload.requireAccepted(problem, verdict);
     }
 
-    private static void print(int submissions, double rate, Footprint footprint)
-            throws IOException {
+    private static void print(int submissions, double rate, Footprint footprint) throws IOException {
         System.out.printf(
                 Locale.ROOT,
                 "| %d | %.1f | %d | %d | %d | %d | %d |%n",
@@ -73,13 +73,11 @@ final class Soak {
     }
 
     private static long controlGroups() throws IOException {
-        try (Stream<Path> folders =
-                Files.find(
-                        Path.of("/sys/fs/cgroup"),
-                        6,
-                        (path, attributes) ->
-                                attributes.isDirectory()
-                                        && path.getFileName().toString().startsWith("onsite"))) {
+        try (Stream<Path> folders = Files.find(
+                Path.of("/sys/fs/cgroup"),
+                6,
+                (path, attributes) -> attributes.isDirectory()
+                        && path.getFileName().toString().startsWith("onsite"))) {
             return folders.count();
         }
     }

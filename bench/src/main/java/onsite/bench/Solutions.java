@@ -19,15 +19,13 @@ record Solutions(String problem, Language language, String right, String wrong) 
         List<Solutions> all = new ArrayList<>();
         for (String problem : workload.problems()) {
             for (Language language : Language.values()) {
-                Optional<Path> wrong =
-                        first(catalog.resolve(problem + "/submissions/wrong_answer"), language);
+                Optional<Path> wrong = first(catalog.resolve(problem + "/submissions/wrong_answer"), language);
                 if (wrong.isPresent()) {
-                    all.add(
-                            new Solutions(
-                                    problem,
-                                    language,
-                                    Files.readString(workload.file(problem, language)),
-                                    Files.readString(wrong.get())));
+                    all.add(new Solutions(
+                            problem,
+                            language,
+                            Files.readString(workload.file(problem, language)),
+                            Files.readString(wrong.get())));
                 }
             }
         }
@@ -37,15 +35,14 @@ record Solutions(String problem, Language language, String right, String wrong) 
     private static Optional<Path> first(Path folder, Language language) throws IOException {
         String ending = language.fileName().substring(language.fileName().indexOf('.'));
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(ending)).sorted().findFirst();
+            return files.filter(file -> file.toString().endsWith(ending))
+                    .sorted()
+                    .findFirst();
         }
     }
 
     /// Adds a unique comment, so that no cache can help.
     String source(boolean accepted) {
-        return (accepted ? right : wrong)
-                + (language == Language.PYTHON ? "\n# " : "\n// ")
-                + System.nanoTime()
-                + "\n";
+        return (accepted ? right : wrong) + (language == Language.PYTHON ? "\n# " : "\n// ") + System.nanoTime() + "\n";
     }
 }

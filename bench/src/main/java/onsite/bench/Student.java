@@ -49,25 +49,17 @@ final class Student {
     }
 
     void join(String invitation, int number) throws IOException, InterruptedException {
-        String form =
-                "name=Student+%d&email=student%d%%40example.org&password=%s"
-                        .formatted(
-                                number,
-                                number,
-                                Long.toHexString(System.nanoTime()) + "-crowd-test");
-        cookie =
-                send(
-                                invitation,
-                                303,
-                                it ->
-                                        it.header(
-                                                        "Content-Type",
-                                                        "application/x-www-form-urlencoded")
-                                                .POST(BodyPublishers.ofString(form)))
-                        .headers()
-                        .firstValue("Set-Cookie")
-                        .orElseThrow(() -> new IOException("joining set no cookie"))
-                        .replaceFirst(";.*", "");
+        String form = "name=Student+%d&email=student%d%%40example.org&password=%s"
+                .formatted(number, number, Long.toHexString(System.nanoTime()) + "-crowd-test");
+        cookie = send(
+                        invitation,
+                        303,
+                        it -> it.header("Content-Type", "application/x-www-form-urlencoded")
+                                .POST(BodyPublishers.ofString(form)))
+                .headers()
+                .firstValue("Set-Cookie")
+                .orElseThrow(() -> new IOException("joining set no cookie"))
+                .replaceFirst(";.*", "");
     }
 
     void open(String path) throws IOException, InterruptedException {
@@ -103,13 +95,17 @@ final class Student {
         String language = work.language().id();
         long began = System.nanoTime();
         var body = Map.of("problem", work.problem(), "language", language, "source", source);
-        String id = send("POST", "/api/v1/submissions?wait=false", 202, body).path("id").asText();
+        String id = send("POST", "/api/v1/submissions?wait=false", 202, body)
+                .path("id")
+                .asText();
         var one = new Submitted(id, source, right ? "AC" : "WA");
         submitted.add(one);
         boolean seen = false;
         while (System.nanoTime() - began < PATIENCE.toNanos()) {
-            var request = request(pick(), "/api/v1/submissions/" + id + "/events").build();
-            try (Stream<String> stream = http.send(request, BodyHandlers.ofLines()).body()) {
+            var request =
+                    request(pick(), "/api/v1/submissions/" + id + "/events").build();
+            try (Stream<String> stream =
+                    http.send(request, BodyHandlers.ofLines()).body()) {
                 for (Iterator<String> lines = stream.iterator(); lines.hasNext(); ) {
                     String event = lines.next();
                     if (event.matches("event: (explaining|verdict)") && lines.hasNext()) {
@@ -133,15 +129,14 @@ final class Student {
 
     private void compare(Submitted one, JsonNode judgement) {
         if (!judgement.path("verdict").asText().equals(one.verdict())) {
-            tally.faults.add(
-                    "submission %s (%s, %s) is %s instead of %s: %s"
-                            .formatted(
-                                    one.id(),
-                                    judgement.path("problem").asText(),
-                                    judgement.path("language").asText(),
-                                    judgement.path("verdict").asText(),
-                                    one.verdict(),
-                                    judgement.path("failure").path("message").asText()));
+            tally.faults.add("submission %s (%s, %s) is %s instead of %s: %s"
+                    .formatted(
+                            one.id(),
+                            judgement.path("problem").asText(),
+                            judgement.path("language").asText(),
+                            judgement.path("verdict").asText(),
+                            one.verdict(),
+                            judgement.path("failure").path("message").asText()));
         }
     }
 
@@ -170,29 +165,21 @@ final class Student {
     private JsonNode send(String method, String path, int status, Map<String, ?> body)
             throws IOException, InterruptedException {
         var text = BodyPublishers.ofString(JSON.writeValueAsString(body));
-        return JSON.readTree(
-                send(
-                                path,
-                                status,
-                                it ->
-                                        it.header("Content-Type", "application/json")
-                                                .method(method, text))
-                        .body());
+        return JSON.readTree(send(
+                        path,
+                        status,
+                        it -> it.header("Content-Type", "application/json").method(method, text))
+                .body());
     }
 
-    private HttpResponse<String> send(
-            String path, int status, UnaryOperator<HttpRequest.Builder> more)
+    private HttpResponse<String> send(String path, int status, UnaryOperator<HttpRequest.Builder> more)
             throws IOException, InterruptedException {
         long first = System.nanoTime();
-        for (int server = pick(), tries = 1;
-                System.nanoTime() - first < PATIENCE.toNanos();
-                server++, tries++) {
+        for (int server = pick(), tries = 1; System.nanoTime() - first < PATIENCE.toNanos(); server++, tries++) {
             long began = System.nanoTime();
             HttpResponse<String> response;
             try {
-                response =
-                        http.send(
-                                more.apply(request(server, path)).build(), BodyHandlers.ofString());
+                response = http.send(more.apply(request(server, path)).build(), BodyHandlers.ofString());
             } catch (IOException e) {
                 Thread.sleep(tries % 2 == 0 ? 1000 : 0);
                 continue;
@@ -205,12 +192,8 @@ final class Student {
             }
             if (response.statusCode() != 503) {
                 String body = response.body();
-                throw new IOException(
-                        "%s returns %d: %s"
-                                .formatted(
-                                        path,
-                                        response.statusCode(),
-                                        body.substring(0, Math.min(200, body.length()))));
+                throw new IOException("%s returns %d: %s"
+                        .formatted(path, response.statusCode(), body.substring(0, Math.min(200, body.length()))));
             }
             tally.refusals.add(Span.since(path, began));
             Thread.sleep(1000);

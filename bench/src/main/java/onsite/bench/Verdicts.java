@@ -26,12 +26,10 @@ final class Verdicts {
     private static final Pattern PROBLEM_LINK = Pattern.compile("href=\"/problems/([a-z0-9-]+)");
 
     /// Onsite adds what's missing, and `javac` doesn't.
-    private static final String IMPORTS =
-            "import java.util.*; import java.util.function.*; import java.util.stream.*;";
+    private static final String IMPORTS = "import java.util.*; import java.util.function.*; import java.util.stream.*;";
 
     /// The least that makes a solution compile and start. It runs no tests.
-    private static final String MAIN =
-            """
+    private static final String MAIN = """
             class Main { public static void main(String[] words) {} }
             class ListNode {
                 int val; ListNode next;
@@ -54,12 +52,7 @@ final class Verdicts {
     private final Idle idle;
     private final Map<Build, Candidate> browsers = new HashMap<>();
 
-    Verdicts(
-            List<Build> builds,
-            Workload workload,
-            List<Language> languages,
-            Results results,
-            Idle idle) {
+    Verdicts(List<Build> builds, Workload workload, List<Language> languages, Results results, Idle idle) {
         this.builds = builds;
         this.workload = workload;
         this.languages = languages;
@@ -101,8 +94,7 @@ final class Verdicts {
             for (Build build : order) {
                 results.attempt(build, () -> open(build, problem, language));
             }
-            if (results.wantsAny(Bar.API, Bar.FLOOR, Bar.AGAIN)
-                    || (language == lead && results.wantsAny(Bar.FIRST))) {
+            if (results.wantsAny(Bar.API, Bar.FLOOR, Bar.AGAIN) || (language == lead && results.wantsAny(Bar.FIRST))) {
                 for (Build build : order) {
                     api(build, problem, language, language == lead ? List.of(first) : List.of());
                 }
@@ -122,8 +114,7 @@ final class Verdicts {
         }
     }
 
-    private static void open(Build build, String problem, Language language)
-            throws IOException, InterruptedException {
+    private static void open(Build build, String problem, Language language) throws IOException, InterruptedException {
         build.server().get("/problems/" + problem + "?language=" + language.id());
     }
 
@@ -134,17 +125,17 @@ final class Verdicts {
             throws InterruptedException {
         Row row = results.row(Bar.FIRST, started ? "started" : "opened");
         for (Build build : order) {
-            Results.Step start =
-                    () -> {
-                        String folder = build.newFolder().resolve(problem).toString();
-                        build.run("start", problem, "--lang", language.id(), "--dir", folder);
-                    };
+            Results.Step start = () -> {
+                String folder = build.newFolder().resolve(problem).toString();
+                build.run("start", problem, "--lang", language.id(), "--dir", folder);
+            };
             results.attempt(build, started ? start : () -> open(build, problem, language), row);
         }
         for (Build build : order) {
             results.attempt(
                     build,
-                    () -> row.add(build, rested(build.server(), problem, language).millis()),
+                    () -> row.add(
+                            build, rested(build.server(), problem, language).millis()),
                     row);
         }
         return row;
@@ -157,33 +148,32 @@ final class Verdicts {
     }
 
     /// @param firsts rows for which this is the later submission
-    private void api(Build build, String problem, Language language, List<Row> firsts)
-            throws InterruptedException {
+    private void api(Build build, String problem, Language language, List<Row> firsts) throws InterruptedException {
         Row api = results.row(Bar.API, language.label());
         Row floor = results.row(Bar.FLOOR, language.label());
         Row again = results.row(Bar.AGAIN, language.label());
-        Results.Step step =
-                () -> {
-                    Onsite.Judged rested = rested(build.server(), problem, language);
-                    if (results.wantsAny(Bar.AGAIN)) {
-                        again.add(
-                                build, workload.submit(build.server(), problem, language).millis());
-                        again.addBaseline(build, rested.millis());
-                    }
-                    api.add(build, rested.millis());
-                    floor.add(build, rested.millis());
-                    firsts.forEach(row -> row.addBaseline(build, rested.millis()));
-                    if (!build.isOwn()) {
-                        builds.forEach(each -> floor.addBaseline(each, rested.floorMillis()));
-                    }
-                    System.err.printf(
-                            Locale.ROOT,
-                            "  %s, %s: %.0f ms through the API; compiling and own time %.0f ms%n",
-                            language.label(),
-                            build.name(),
-                            rested.millis(),
-                            rested.floorMillis());
-                };
+        Results.Step step = () -> {
+            Onsite.Judged rested = rested(build.server(), problem, language);
+            if (results.wantsAny(Bar.AGAIN)) {
+                again.add(
+                        build,
+                        workload.submit(build.server(), problem, language).millis());
+                again.addBaseline(build, rested.millis());
+            }
+            api.add(build, rested.millis());
+            floor.add(build, rested.millis());
+            firsts.forEach(row -> row.addBaseline(build, rested.millis()));
+            if (!build.isOwn()) {
+                builds.forEach(each -> floor.addBaseline(each, rested.floorMillis()));
+            }
+            System.err.printf(
+                    Locale.ROOT,
+                    "  %s, %s: %.0f ms through the API; compiling and own time %.0f ms%n",
+                    language.label(),
+                    build.name(),
+                    rested.millis(),
+                    rested.floorMillis());
+        };
         results.attempt(build, step, api, floor, again);
     }
 
@@ -198,8 +188,7 @@ final class Verdicts {
     }
 
     /// Always in Java. Skips another checkout that doesn't have `--no-explain`.
-    private void command(Build build, String problem, Row row)
-            throws IOException, InterruptedException {
+    private void command(Build build, String problem, Row row) throws IOException, InterruptedException {
         if (!build.isOwn() && !build.hasNoExplain()) {
             return;
         }
@@ -232,16 +221,15 @@ final class Verdicts {
             warmUp(onsite, language);
             LocalDate interview = LocalDate.now(ZoneId.systemDefault()).plusDays(30);
             onsite.form("/plan", Map.of("date", interview.toString(), "hours", "4"));
-            List<String> problems =
-                    PROBLEM_LINK
-                            .matcher(onsite.get("/today"))
-                            .results()
-                            .map(link -> link.group(1))
-                            .filter(slug -> !slug.equals(WARM_UP))
-                            .filter(slug -> Files.exists(workload.file(slug, language)))
-                            .distinct()
-                            .limit(PLANNED_MAX)
-                            .toList();
+            List<String> problems = PROBLEM_LINK
+                    .matcher(onsite.get("/today"))
+                    .results()
+                    .map(link -> link.group(1))
+                    .filter(slug -> !slug.equals(WARM_UP))
+                    .filter(slug -> Files.exists(workload.file(slug, language)))
+                    .distinct()
+                    .limit(PLANNED_MAX)
+                    .toList();
             if (problems.isEmpty()) {
                 throw new IOException("today's plan has no coding problem");
             }

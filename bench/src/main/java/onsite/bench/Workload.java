@@ -39,20 +39,17 @@ final class Workload {
         this.catalog = catalog;
         List<String> all;
         try (Stream<Path> folders = Files.list(catalog)) {
-            all =
-                    new ArrayList<>(
-                            folders.map(folder -> folder.getFileName().toString())
-                                    .filter(this::isInEveryLanguage)
-                                    .sorted()
-                                    .toList());
+            all = new ArrayList<>(folders.map(folder -> folder.getFileName().toString())
+                    .filter(this::isInEveryLanguage)
+                    .sorted()
+                    .toList());
         }
         Collections.shuffle(all, new Random(seed));
         this.problems = List.copyOf(all.subList(0, problems));
     }
 
     private boolean isInEveryLanguage(String problem) {
-        return Stream.of(Language.values())
-                .allMatch(language -> Files.isRegularFile(file(problem, language)));
+        return Stream.of(Language.values()).allMatch(language -> Files.isRegularFile(file(problem, language)));
     }
 
     List<String> problems() {
@@ -60,9 +57,7 @@ final class Workload {
     }
 
     Path file(String problem, Language language) {
-        return catalog.resolve(problem)
-                .resolve("submissions/accepted")
-                .resolve(language.fileName());
+        return catalog.resolve(problem).resolve("submissions/accepted").resolve(language.fileName());
     }
 
     /// Adds a unique comment each time, so that no cache can help.
@@ -76,8 +71,7 @@ final class Workload {
     /// Submits a text that no server has seen, and waits until its verdict is known.
     ///
     /// @throws IOException unless it's accepted
-    Onsite.Judged submit(Onsite onsite, String problem, Language language)
-            throws IOException, InterruptedException {
+    Onsite.Judged submit(Onsite onsite, String problem, Language language) throws IOException, InterruptedException {
         Map<String, String> files = Map.of(language.fileName(), source(problem, language));
         Onsite.Judged judged = onsite.verdict(problem, language, files);
         requireAccepted(problem, judged.verdict());
@@ -98,11 +92,10 @@ final class Workload {
             List<Future<String>> all = new ArrayList<>();
             for (int i = 0; i < verdicts; i++) {
                 String problem = problems.get(i % problems.size());
-                all.add(
-                        threads.submit(() -> {
-                            client.submit(problem);
-                            return problem;
-                        }));
+                all.add(threads.submit(() -> {
+                    client.submit(problem);
+                    return problem;
+                }));
             }
             for (Future<String> each : all) {
                 each.get();

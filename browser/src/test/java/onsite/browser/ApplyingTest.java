@@ -35,7 +35,9 @@ final class ApplyingTest {
         page.getByLabel("Date", new Page.GetByLabelOptions().setExact(true))
                 .first()
                 .fill(LocalDate.now(ZoneId.systemDefault()).plusDays(days).toString());
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Save").setExact(true))
+        page.getByRole(
+                        AriaRole.BUTTON,
+                        new Page.GetByRoleOptions().setName("Save").setExact(true))
                 .click();
     }
 
@@ -43,14 +45,9 @@ final class ApplyingTest {
     void aTableIsPreviewedAndCorrectedBeforeItIsAdded(Stage stage) {
         try (Visit visit = stage.visit()) {
             Page page = visit.expectRefusals().open("/applications/import").page();
-            String table =
-                    "Firma;Stelle;Stand\nMüller;SRE;Absage\nLarkspur;SRE;Withdrawn\nTotal: 2;;\n";
+            String table = "Firma;Stelle;Stand\nMüller;SRE;Absage\nLarkspur;SRE;Withdrawn\nTotal: 2;;\n";
             page.getByLabel("Or choose a file")
-                    .setInputFiles(
-                            new FilePayload(
-                                    "jobs.csv",
-                                    "text/csv",
-                                    table.getBytes(StandardCharsets.UTF_16)));
+                    .setInputFiles(new FilePayload("jobs.csv", "text/csv", table.getBytes(StandardCharsets.UTF_16)));
             assertThat(page.getByLabel("Your applications")).hasValue(table);
             visit.button("Preview").click();
             Locator preview = page.locator("#preview");

@@ -39,13 +39,13 @@ final class AssistedTest {
             visit.button("Add a test").click();
             page.keyboard().insertText(" Later.");
             open(visit, "Carry small amounts");
-            page.locator("#change tr", new Page.LocatorOptions().setHasText("waiting.put")).click();
+            page.locator("#change tr", new Page.LocatorOptions().setHasText("waiting.put"))
+                    .click();
             visit.seeNoBarrier("a proposal");
             press(visit, "Discard");
             open(visit, "Add up the whole balance");
             press(visit, "Apply");
-            assertThat(page.locator("#files .changed"))
-                    .hasText(new String[] {"MyTests.java", "Payouts.java"});
+            assertThat(page.locator("#files .changed")).hasText(new String[] {"MyTests.java", "Payouts.java"});
             press(visit, "Run tests");
             assertThat(page.locator("#tests-title")).hasText("1 of 5 tests fails");
 

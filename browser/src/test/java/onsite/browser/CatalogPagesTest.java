@@ -53,8 +53,7 @@ final class CatalogPagesTest {
             assertThat(node)
                     .hasAttribute(
                             "aria-label",
-                            Pattern.compile(
-                                    "Stacks & queues: " + solved + " of " + total + " solved, .+"));
+                            Pattern.compile("Stacks & queues: " + solved + " of " + total + " solved, .+"));
             node.focus();
             page.keyboard().press("Enter");
             assertThat(page).hasURL(Pattern.compile("roadmap=stacks"));
@@ -69,8 +68,7 @@ final class CatalogPagesTest {
             Page page = visit.open("/roadmap").page();
             page.getByText("By category and difficulty").click();
             Locator row =
-                    page.locator(".sides tbody tr")
-                            .filter(new Locator.FilterOptions().setHasText("Linked lists"));
+                    page.locator(".sides tbody tr").filter(new Locator.FilterOptions().setHasText("Linked lists"));
             assertThat(row.locator("td").nth(2)).hasText("20");
             row.getByRole(AriaRole.LINK).click();
             assertThat(page).hasURL(Pattern.compile("category=linked-lists"));
@@ -83,9 +81,7 @@ final class CatalogPagesTest {
             Page page = visit.open("/search").page();
             page.keyboard().press("/");
             page.keyboard().type("ledger");
-            Locator row =
-                    page.locator("#results li")
-                            .filter(new Locator.FilterOptions().setHasText("Add Two Numbers"));
+            Locator row = page.locator("#results li").filter(new Locator.FilterOptions().setHasText("Add Two Numbers"));
             assertThat(row.locator("small mark")).hasText("ledger");
             page.reload();
             assertThat(row.locator("small mark")).hasText("ledger");
@@ -99,10 +95,9 @@ final class CatalogPagesTest {
             Locator problems = page.locator("#results li:has(a[href^='/problems/'])");
             assertThat(problems.first().locator(".name mark"))
                     .hasText(Pattern.compile("distance", Pattern.CASE_INSENSITIVE));
-            List<Boolean> inStatement =
-                    problems.all().stream()
-                            .map(row -> row.locator(".name mark").count() == 0)
-                            .toList();
+            List<Boolean> inStatement = problems.all().stream()
+                    .map(row -> row.locator(".name mark").count() == 0)
+                    .toList();
             assertThat(inStatement).isSorted().contains(true, false);
         }
     }

@@ -59,7 +59,8 @@ class GroupTest {
             page.locator("#email").fill("mara@example.org");
             page.locator("#password").fill(PASSWORD);
             visit.button("Sign in").click();
-            page.locator(".tasks a", new Page.LocatorOptions().setHasText("Ines")).click();
+            page.locator(".tasks a", new Page.LocatorOptions().setHasText("Ines"))
+                    .click();
             assertThat(page.locator("h1")).hasText("Ines");
             visit.seeNoBarrier("a member");
         }
@@ -102,10 +103,7 @@ class GroupTest {
         visit.page().locator("#password").fill(PASSWORD);
         // A double click: the second submit event must not start another request.
         visit.page().waitForLoadState();
-        Object prevented =
-                visit.page()
-                        .evaluate(
-                                """
+        Object prevented = visit.page().evaluate("""
                                 () => {
                                   const prevented = [];
                                   addEventListener("submit", (event) => prevented.push(event.defaultPrevented));

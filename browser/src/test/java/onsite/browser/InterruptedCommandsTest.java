@@ -20,16 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 /// `./onsite` is paused or killed in the middle of its work.
 @Tag("long")
 final class InterruptedCommandsTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Process onsite(String... words) throws IOException {
         var builder = new ProcessBuilder("../onsite").redirectErrorStream(true);
         builder.command().addAll(List.of(words));
         builder.environment().put("ONSITE_HOME", folder.resolve("home").toString());
         builder.environment()
-                .put(
-                        "JDK_JAVA_OPTIONS",
-                        "'-Donsite.toolchains=" + System.getProperty("onsite.toolchains") + "'");
+                .put("JDK_JAVA_OPTIONS", "'-Donsite.toolchains=" + System.getProperty("onsite.toolchains") + "'");
         Process process = builder.start();
         process.getOutputStream().close();
         return process;
@@ -46,9 +45,7 @@ final class InterruptedCommandsTest {
     }
 
     private static void signal(String name, Process process) throws Exception {
-        var command =
-                new ArrayList<>(
-                        List.of("sh", "-c", "kill -s \"$@\"", "sh", name, "" + process.pid()));
+        var command = new ArrayList<>(List.of("sh", "-c", "kill -s \"$@\"", "sh", name, "" + process.pid()));
         process.descendants().forEach(each -> command.add("" + each.pid()));
         new ProcessBuilder(command).start().waitFor();
     }
@@ -56,19 +53,10 @@ final class InterruptedCommandsTest {
     @Test
     void aPauseWhileGoCompilesIsNoCompileError() throws Exception {
         Path right = Path.of("../content/problems/two-sum/submissions/accepted/solution.go");
-        assertThat(
-                        output(
-                                onsite(
-                                        "judge",
-                                        "--no-explain",
-                                        "--problem",
-                                        "two-sum",
-                                        right.toString())))
+        assertThat(output(onsite("judge", "--no-explain", "--problem", "two-sum", right.toString())))
                 .contains("Accepted");
-        String ballast =
-                numbered(1_500, "func f#(m map[int]string) { for k := range m { m[k] += m[#] } }");
-        Path large =
-                Files.writeString(folder.resolve("solution.go"), Files.readString(right) + ballast);
+        String ballast = numbered(1_500, "func f#(m map[int]string) { for k := range m { m[k] += m[#] } }");
+        Path large = Files.writeString(folder.resolve("solution.go"), Files.readString(right) + ballast);
 
         Process judge = onsite("judge", "--no-explain", "--problem", "two-sum", large.toString());
         while (judge.descendants()
@@ -89,12 +77,11 @@ final class InterruptedCommandsTest {
 
     @Test
     void aKilledImportIsCompletedByTheSameCommand() throws Exception {
-        Path table =
-                Files.writeString(
-                        folder.resolve("table.csv"),
-                        "Company,Role,Applied\nAcme,Backend,2026-03-01\n"
-                                + numbered(15_000, "Company #,Backend,2026-05-01")
-                                + "Acme,Backend,2026-11-01\n");
+        Path table = Files.writeString(
+                folder.resolve("table.csv"),
+                "Company,Role,Applied\nAcme,Backend,2026-03-01\n"
+                        + numbered(15_000, "Company #,Backend,2026-05-01")
+                        + "Acme,Backend,2026-11-01\n");
         output(onsite("stats")); // creates the database
 
         Process first = onsite("applications", table.toString());
@@ -108,12 +95,8 @@ final class InterruptedCommandsTest {
     }
 
     private int applications() throws SQLException {
-        try (var database =
-                        DriverManager.getConnection(
-                                "jdbc:sqlite:" + folder.resolve("home/onsite.db"));
-                var query =
-                        database.prepareStatement(
-                                "select count(*) from entries where kind = 'application'");
+        try (var database = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("home/onsite.db"));
+                var query = database.prepareStatement("select count(*) from entries where kind = 'application'");
                 var rows = query.executeQuery()) {
             rows.next();
             return rows.getInt(1);

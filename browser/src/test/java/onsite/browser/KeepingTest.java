@@ -40,7 +40,9 @@ final class KeepingTest {
         }
         try (Visit visit = stage.visit()) {
             visit.openProblem("course-order");
-            visit.page().getByLabel("Go", new Page.GetByLabelOptions().setExact(true)).check();
+            visit.page()
+                    .getByLabel("Go", new Page.GetByLabelOptions().setExact(true))
+                    .check();
             assertThat(visit.editor()).containsText("begun on the train");
         }
     }
@@ -61,8 +63,7 @@ final class KeepingTest {
     }
 
     /// Delays what a tab learns from the others until the test releases it.
-    private static final String DELAY =
-            """
+    private static final String DELAY = """
             const late = [];
             addEventListener("storage", (event) => {
               if (!event.isTrusted) return;
@@ -107,8 +108,7 @@ final class KeepingTest {
     @Test
     void resetCanBeUndone(Stage stage) {
         try (Visit visit = stage.visit()) {
-            visit.openProblem("linked-list-cycle")
-                    .write("Java", "class Solution { /* precious */ }");
+            visit.openProblem("linked-list-cycle").write("Java", "class Solution { /* precious */ }");
             visit.button("Reset").click();
             assertThat(visit.editor()).not().containsText("precious");
             visit.button("Undo").click();
@@ -122,7 +122,9 @@ final class KeepingTest {
             visit.openProblem("linked-list-cycle")
                     .write("Python", "# in Python")
                     .write("Go", "// in Go");
-            visit.page().getByLabel("Python", new Page.GetByLabelOptions().setExact(true)).check();
+            visit.page()
+                    .getByLabel("Python", new Page.GetByLabelOptions().setExact(true))
+                    .check();
             assertThat(visit.editor()).containsText("# in Python");
             visit.page().reload();
             assertThat(visit.editor()).containsText("# in Python");
@@ -133,9 +135,7 @@ final class KeepingTest {
     void reloadDuringJudgingFindsTheRunAgain(Stage stage) {
         try (Visit visit = stage.visit()) {
             visit.openProblem("pattern-occurrences")
-                    .write(
-                            "Java",
-                            Onsite.submission("pattern-occurrences", "time_limit_exceeded", "java"))
+                    .write("Java", Onsite.submission("pattern-occurrences", "time_limit_exceeded", "java"))
                     .submit();
             assertThat(visit.page().locator("#progress")).isVisible();
 
@@ -160,18 +160,18 @@ final class KeepingTest {
 
             visit.open("/problems/shortest-route/submissions");
             assertThat(page.locator(".submissions li")).hasCount(2);
-            page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Accepted")).click();
+            page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Accepted"))
+                    .click();
             assertThat(page.locator("table.diff tr.added").first()).isVisible();
 
             visit.open("/problems/shortest-route/submissions");
             page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Wrong Answer"))
                     .click();
-            String first =
-                    page.locator("code.language-python")
-                            .textContent()
-                            .lines()
-                            .findFirst()
-                            .orElseThrow();
+            String first = page.locator("code.language-python")
+                    .textContent()
+                    .lines()
+                    .findFirst()
+                    .orElseThrow();
             page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Load into editor"))
                     .click();
             assertThat(page.locator("#undo-line")).isVisible();

@@ -20,10 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Every editor holds exactly what was typed into it.
 @ExtendWith(Stage.class)
 final class KeyByKeyTest {
-    private static final Map<String, String> SOLUTIONS =
-            Map.of(
-                    "java",
-                    """
+    private static final Map<String, String> SOLUTIONS = Map.of("java", """
                     class Solution {
                         /* Counts { and ( in [0, n) */
                         int count(String s) {
@@ -36,9 +33,7 @@ final class KeyByKeyTest {
                             return n;
                         }
                     }\
-                    """,
-                    "python",
-                    """
+                    """, "python", """
                     def count(nums):
                         \"""Counts the "odd" ones.\"""
                         ans = 0  # in [0, n), don't skip
@@ -48,9 +43,7 @@ final class KeyByKeyTest {
                         else:
                             total = ans
                         return total\
-                    """,
-                    "go",
-                    """
+                    """, "go", """
                     func top(nums []int) int {
                     \tsort.Slice(nums, func(i, j int) bool {
                     \t\treturn nums[i] > nums[j]
@@ -200,10 +193,11 @@ final class KeyByKeyTest {
                 "def f(best):~>n = 0~> | n = best | def f(best):~>n = 0~>n = best~>z",
                 "def f(best):~__n = 0~__ | n = best | def f(best):~__n = 0~__n = best~__z"
             })
-    void enterStartsALineWhileSuggestionsAreShown(
-            String before, String typed, String expected, Stage stage) {
+    void enterStartsALineWhileSuggestionsAreShown(String before, String typed, String expected, Stage stage) {
         try (Visit visit = stage.visit()) {
-            Page page = visit.openProblem("tree-depth").write("Python", spaced(before)).page();
+            Page page = visit.openProblem("tree-depth")
+                    .write("Python", spaced(before))
+                    .page();
             page.keyboard().type(typed);
             awaitSuggestions(page);
             page.keyboard().press("Enter");
@@ -217,7 +211,9 @@ final class KeyByKeyTest {
     @Test
     void tabAcceptsASuggestionAndEnterAChosenOne(Stage stage) {
         try (Visit visit = stage.visit()) {
-            Page page = visit.openProblem("tree-depth").write("Python", "qwerty = 1\n").page();
+            Page page = visit.openProblem("tree-depth")
+                    .write("Python", "qwerty = 1\n")
+                    .page();
             page.keyboard().type("qwe");
             awaitSuggestions(page);
             page.keyboard().press("Tab");

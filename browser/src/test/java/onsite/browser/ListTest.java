@@ -54,8 +54,7 @@ final class ListTest {
             Page page = visit.open("/practice?minutes=60").page();
             page.locator("[name=minutes][value='10']").check();
             assertThat(page).hasURL(Pattern.compile("minutes=10$"));
-            assertThat(page.locator(".next .eyebrow"))
-                    .containsText(Pattern.compile("\\b(10|\\d) min"));
+            assertThat(page.locator(".next .eyebrow")).containsText(Pattern.compile("\\b(10|\\d) min"));
 
             visit.open("/practice");
             assertThat(page.locator("[name=minutes][value='10']")).isChecked();

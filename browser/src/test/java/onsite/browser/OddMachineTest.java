@@ -12,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// needs no browser, but only this module has the built launcher.
 final class OddMachineTest {
     /// The shell spells the folder's name, because this JVM's locale may not be able to.
-    private static final String SETUP =
-            """
+    private static final String SETUP = """
             odd="$PWD/$(printf "Zo\\303\\253's \\346\\226\\207")"
             trap 'rm -rf "$odd"' EXIT
             mkdir "$odd" && cp "$root"/content/problems/two-sum/submissions/accepted/?olution.* "$odd"
@@ -25,7 +24,8 @@ final class OddMachineTest {
             }
             """;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private void assertAccepted(int times, String script) throws Exception {
         var builder = new ProcessBuilder("sh", "-ec", SETUP + script).redirectErrorStream(true);
@@ -48,9 +48,7 @@ final class OddMachineTest {
 
     @Test
     void aSuggestedCommandCanBePasted() throws Exception {
-        assertAccepted(
-                1,
-                """
+        assertAccepted(1, """
                 export JDK_JAVA_OPTIONS="'-Donsite.toolchains=$toolchains'"
                 cd "$root"
                 said=$(./onsite start two-sum --lang python --dir "$odd/two-sum")
@@ -62,9 +60,7 @@ final class OddMachineTest {
     @Test
     @Tag("long")
     void toolchainsAreBuiltInAnyFolderAndAgainWhenTheyAreDamaged() throws Exception {
-        assertAccepted(
-                8,
-                """
+        assertAccepted(8, """
                 toolchains="$odd/toolchains"
                 judge Solution.java; judge solution.py; judge solution.go
                 for file in "$toolchains"/python-*/*.pyc "$ONSITE_HOME"/cache/tests/*.gz; do

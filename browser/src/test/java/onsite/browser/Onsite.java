@@ -58,31 +58,23 @@ final class Onsite implements AutoCloseable {
 
     private static Onsite start(Path home, int port, Map<String, String> variables) {
         // The launcher's class cache makes a start several times as fast.
-        var builder =
-                new ProcessBuilder("../onsite", "serve", "--port", String.valueOf(port))
-                        .redirectError(ProcessBuilder.Redirect.INHERIT);
+        var builder = new ProcessBuilder("../onsite", "serve", "--port", String.valueOf(port))
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment()
-                .put(
-                        "JDK_JAVA_OPTIONS",
-                        option("onsite.toolchains") + " " + option("onsite.generated"));
+        builder.environment().put("JDK_JAVA_OPTIONS", option("onsite.toolchains") + " " + option("onsite.generated"));
         builder.environment().put("ONSITE_CONTENT", content().toString());
         builder.environment().put("ONSITE_HOME", home.toString());
         builder.environment().putAll(variables);
         try {
             Process process = builder.start();
-            var out =
-                    new BufferedReader(
-                            new InputStreamReader(
-                                    process.getInputStream(), StandardCharsets.UTF_8));
+            var out = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 Matcher matcher = ADDRESS.matcher(line);
                 if (matcher.find()) {
                     return new Onsite(process, matcher.group());
                 }
             }
-            throw new IllegalStateException(
-                    "Onsite ended with " + process.waitFor() + " before it said its address");
+            throw new IllegalStateException("Onsite ended with " + process.waitFor() + " before it said its address");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -113,21 +105,17 @@ final class Onsite implements AutoCloseable {
 
     /// The text of a packaged submission: the first in its folder that is written in the language.
     static String submission(String problem, String verdict, String extension) {
-        Path folder =
-                content()
-                        .resolve("problems")
-                        .resolve(problem)
-                        .resolve("submissions")
-                        .resolve(verdict);
+        Path folder = content()
+                .resolve("problems")
+                .resolve(problem)
+                .resolve("submissions")
+                .resolve(verdict);
         try (var files = Files.list(folder)) {
-            Path file =
-                    files.filter(f -> f.toString().endsWith("." + extension))
-                            .filter(f -> !f.getFileName().toString().startsWith("BruteForce"))
-                            .sorted()
-                            .findFirst()
-                            .orElseThrow(() ->
-                                    new IllegalStateException(
-                                            "no ." + extension + " in " + folder));
+            Path file = files.filter(f -> f.toString().endsWith("." + extension))
+                    .filter(f -> !f.getFileName().toString().startsWith("BruteForce"))
+                    .sorted()
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("no ." + extension + " in " + folder));
             return Files.readString(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -20,34 +20,28 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class OwnModelTest {
     private static HttpServer replyingWith(CompletableFuture<String> text) throws IOException {
-        var server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(
-                "/v1/chat/completions",
-                exchange -> {
-                    try (exchange) {
-                        byte[] body =
-                                ("{\"choices\": [{\"message\": {\"content\": \""
-                                                + text.join()
-                                                + "\"}}]}")
-                                        .getBytes(StandardCharsets.UTF_8);
-                        exchange.sendResponseHeaders(200, body.length);
-                        exchange.getResponseBody().write(body);
-                    }
-                });
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/v1/chat/completions", exchange -> {
+            try (exchange) {
+                byte[] body = ("{\"choices\": [{\"message\": {\"content\": \"" + text.join() + "\"}}]}")
+                        .getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(200, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        });
         server.start();
         return server;
     }
 
     @Test
-    void aRemarkArrivesWhileTheCandidateGoesOnTyping(Stage stage, @TempDir Path home)
-            throws IOException {
+    void aRemarkArrivesWhileTheCandidateGoesOnTyping(Stage stage, @TempDir Path home) throws IOException {
         var reply = new CompletableFuture<String>();
         HttpServer model = replyingWith(reply);
         try (Onsite onsite = Onsite.start(home);
                 Visit visit = stage.visit(onsite)) {
             Page page = visit.open("/setup#language-model").page();
-            page.locator("#address").fill("http://127.0.0.1:" + model.getAddress().getPort());
+            page.locator("#address")
+                    .fill("http://127.0.0.1:" + model.getAddress().getPort());
             page.locator("#model").fill("tiny");
             page.locator("#model").press("Enter");
             assertThat(visit.button("Turn it off")).isVisible();
@@ -61,8 +55,7 @@ final class OwnModelTest {
             page.locator("#say").fill("And then");
             reply.complete("What if that table gets too large?");
 
-            assertThat(page.locator(".by-model"))
-                    .containsText("What if that table gets too large?");
+            assertThat(page.locator(".by-model")).containsText("What if that table gets too large?");
             assertThat(page.locator("#say")).isFocused();
             assertThat(page.locator("#say")).hasValue("And then");
             visit.seeNoBarrier("a remark of the language model");

@@ -37,8 +37,7 @@ final class PlanTest {
 
             page.getByLabel("Interview date").fill(today.plusDays(21).toString());
             visit.button("Save plan").click();
-            assertThat(page.locator(".lead").first())
-                    .containsText("Google: 21 days until your interview");
+            assertThat(page.locator(".lead").first()).containsText("Google: 21 days until your interview");
             // what other tests did today is taken off the first of them
             assertThat(page.locator(".facts")).containsText("21 study days");
             Locator link = page.locator("#weeks a[href^='/problems/']").first();
@@ -64,15 +63,10 @@ final class PlanTest {
             visit.button("Remove Maze of elsewhere").click();
             assertThat(page.getByText("Maze of elsewhere")).hasCount(0);
 
-            Download calendar =
-                    page.waitForDownload(() ->
-                            page.getByRole(
-                                            AriaRole.LINK,
-                                            new Page.GetByRoleOptions()
-                                                    .setName("Download calendar"))
-                                    .click());
-            assertThat(Files.readString(calendar.path()))
-                    .contains("BEGIN:VCALENDAR", "Interview: Google");
+            Download calendar = page.waitForDownload(
+                    () -> page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Download calendar"))
+                            .click());
+            assertThat(Files.readString(calendar.path())).contains("BEGIN:VCALENDAR", "Interview: Google");
 
             page.locator("#weeks a[href^='/problems/']").first().click();
             assertThat(page).hasURL(Pattern.compile("/problems/[a-z0-9-]+$"));

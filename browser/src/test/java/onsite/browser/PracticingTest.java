@@ -61,7 +61,8 @@ final class PracticingTest {
             Page page = visit.open("/problems/counting-bits/submissions").page();
             page.locator(".submissions a").first().click();
             assertThat(page.locator(".rated")).containsText("Good: you solved it without hints");
-            page.locator(".rated button", new Page.LocatorOptions().setHasText("Easy")).click();
+            page.locator(".rated button", new Page.LocatorOptions().setHasText("Easy"))
+                    .click();
             assertThat(page.locator(".rated")).containsText("You changed this rating");
 
             visit.open("/progress");

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Somebody leaves a form that came back with a complaint, and returns to it.
 @ExtendWith(Stage.class)
 final class RefusedFormTest {
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     @Test
     void anOfferIsKeptUntilItIsSaved(Stage stage) {

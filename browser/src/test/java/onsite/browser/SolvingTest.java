@@ -27,12 +27,12 @@ final class SolvingTest {
             assertThat(page).hasURL(Pattern.compile("/problems/two-sum"));
             assertThat(visit.editor()).isVisible();
 
-            visit.write("Java", Onsite.submission("two-sum", "accepted", "java")).submit();
+            visit.write("Java", Onsite.submission("two-sum", "accepted", "java"))
+                    .submit();
 
             visit.seeVerdict("Accepted");
             assertThat(page.locator("#problem-facts")).containsText("Solved");
-            assertThat(page.locator("#measurements"))
-                    .containsText(Pattern.compile("Tests passed\\s*(\\d+) of \\1"));
+            assertThat(page.locator("#measurements")).containsText(Pattern.compile("Tests passed\\s*(\\d+) of \\1"));
             visit.open("/problems?state=solved");
             assertThat(page.locator("#results")).containsText("Two Sum");
         }
@@ -58,10 +58,10 @@ final class SolvingTest {
                     .submit()
                     .seeVerdict("Wrong Answer");
             Locator evidence = visit.page().locator("#result .evidence");
-            assertThat(evidence.getByLabel("Input").first())
-                    .containsText(Pattern.compile("\\w+ = "));
+            assertThat(evidence.getByLabel("Input").first()).containsText(Pattern.compile("\\w+ = "));
             assertThat(evidence.getByLabel("Expected").first()).not().isEmpty();
-            assertThat(evidence.getByLabel("Yours").first().locator("del").first()).isVisible();
+            assertThat(evidence.getByLabel("Yours").first().locator("del").first())
+                    .isVisible();
         }
     }
 
@@ -111,8 +111,7 @@ final class SolvingTest {
     @Test
     void ownInputIsAnsweredAndABadOneIsExplained(Stage stage) {
         try (Visit visit = stage.visit().expectRefusals()) {
-            visit.openProblem("two-sum")
-                    .write("Java", Onsite.submission("two-sum", "accepted", "java"));
+            visit.openProblem("two-sum").write("Java", Onsite.submission("two-sum", "accepted", "java"));
             Page page = visit.page();
             visit.button("Use as input: Example 1").click();
             assertThat(page.locator("#input")).hasValue(Pattern.compile("^nums = "));

@@ -24,20 +24,19 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /// A test that is extended with this class takes a `Stage` as a parameter.
 public final class Stage implements ParameterResolver, AutoCloseable {
     private static final double WAIT_MILLIS = 60_000;
-    private static final List<String> FLAGS =
-            List.of(
-                    "--no-sandbox",
-                    "--disable-gpu",
-                    "--disable-quic",
-                    "--no-first-run",
-                    "--disable-background-networking",
-                    "--disable-component-update",
-                    "--disable-sync",
-                    // a host that browsers don't trust as they trust localhost
-                    "--host-resolver-rules=MAP onsite.test 127.0.0.1",
-                    // a microphone that beeps
-                    "--use-fake-device-for-media-stream",
-                    "--use-fake-ui-for-media-stream");
+    private static final List<String> FLAGS = List.of(
+            "--no-sandbox",
+            "--disable-gpu",
+            "--disable-quic",
+            "--no-first-run",
+            "--disable-background-networking",
+            "--disable-component-update",
+            "--disable-sync",
+            // a host that browsers don't trust as they trust localhost
+            "--host-resolver-rules=MAP onsite.test 127.0.0.1",
+            // a microphone that beeps
+            "--use-fake-device-for-media-stream",
+            "--use-fake-ui-for-media-stream");
 
     private final Optional<Props> props;
 
@@ -66,30 +65,24 @@ public final class Stage implements ParameterResolver, AutoCloseable {
 
     /// Both end with this process.
     private static final class Shared {
-        static final Playwright PLAYWRIGHT =
-                Playwright.create(
-                        new Playwright.CreateOptions()
-                                .setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        static final Browser BROWSER =
-                PLAYWRIGHT
-                        .chromium()
-                        .launch(
-                                new BrowserType.LaunchOptions()
-                                        .setExecutablePath(chromium())
-                                        .setArgs(FLAGS));
+        static final Playwright PLAYWRIGHT = Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        static final Browser BROWSER = PLAYWRIGHT
+                .chromium()
+                .launch(new BrowserType.LaunchOptions()
+                        .setExecutablePath(chromium())
+                        .setArgs(FLAGS));
     }
 
     /// The headless shell opens a window in a fraction of the time.
     private static Path chromium() {
         return Stream.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
-                .flatMap(name ->
-                        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                                .map(folder -> Path.of(folder, name)))
+                .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .map(folder -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalStateException(
-                                "No Chromium is on PATH: install it (apt-get install chromium)."));
+                        new IllegalStateException("No Chromium is on PATH: install it (apt-get install chromium)."));
     }
 
     /// A wide window.
@@ -126,12 +119,10 @@ public final class Stage implements ParameterResolver, AutoCloseable {
         return props.orElseThrow()
                 .playwright()
                 .chromium()
-                .launch(
-                        new BrowserType.LaunchOptions()
-                                .setExecutablePath(chromium())
-                                .setArgs(
-                                        Stream.concat(FLAGS.stream(), Stream.of(microphone))
-                                                .toList()));
+                .launch(new BrowserType.LaunchOptions()
+                        .setExecutablePath(chromium())
+                        .setArgs(Stream.concat(FLAGS.stream(), Stream.of(microphone))
+                                .toList()));
     }
 
     /// To a running system.

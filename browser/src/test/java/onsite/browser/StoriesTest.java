@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Somebody writes a story, loses the page on the way, and tells it to the microphone.
 @ExtendWith(Stage.class)
 final class StoriesTest {
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     @Test
     void aStoryIsWrittenAndTold(Stage stage) {
@@ -24,8 +25,7 @@ final class StoriesTest {
             page.locator("#action").fill("I compared cached prices with the database.");
             page.reload();
             assertThat(page.locator("#restored")).isVisible();
-            assertThat(page.locator("#action"))
-                    .hasValue("I compared cached prices with the database.");
+            assertThat(page.locator("#action")).hasValue("I compared cached prices with the database.");
 
             visit.button("Save").click();
             assertThat(page.locator("#title-error")).containsText("Give your story a name");
@@ -41,8 +41,7 @@ final class StoriesTest {
             visit.button("Answer out loud").click();
             assertThat(page.locator("#clock .time")).hasText("1:58");
             // A background tab doesn't see every second.
-            page.evaluate(
-                    "() => { const t = performance.now(); performance.now = () => t + 2e5; }");
+            page.evaluate("() => { const t = performance.now(); performance.now = () => t + 2e5; }");
             assertThat(page.locator("#said")).hasText("Time’s up");
             visit.button("Stop").click();
             assertThat(page.getByLabel("Your recording")).isVisible();

@@ -31,9 +31,7 @@ final class SystemTest {
                             new LocatorAssertions.HasTextOptions().setTimeout(START_MILLIS));
             visit.seeNoBarrier("a running system");
 
-            Locator kill =
-                    page.getByRole(
-                            AriaRole.SWITCH, new Page.GetByRoleOptions().setName("Kill a server"));
+            Locator kill = page.getByRole(AriaRole.SWITCH, new Page.GetByRoleOptions().setName("Kill a server"));
             Locator servers = page.locator(".servers");
             kill.click();
             assertThat(servers).containsText("Server 1 is down");
@@ -41,8 +39,7 @@ final class SystemTest {
             kill.click();
             assertThat(servers)
                     .containsText(
-                            "Server 1 is up",
-                            new LocatorAssertions.ContainsTextOptions().setTimeout(START_MILLIS));
+                            "Server 1 is up", new LocatorAssertions.ContainsTextOptions().setTimeout(START_MILLIS));
 
             // An experiment sets its own load and switches.
             Locator slider = page.locator("#rate");

@@ -39,7 +39,8 @@ final class TypingTest {
             assertThat(editor(second)).isVisible();
 
             visit.write("Python", "# typed in the first tab");
-            second.getByLabel("Python", new Page.GetByLabelOptions().setExact(true)).check();
+            second.getByLabel("Python", new Page.GetByLabelOptions().setExact(true))
+                    .check();
             assertThat(editor(second)).containsText("# typed in the first tab");
             typeAtTheEnd(second, "!");
             first.reload();
@@ -123,9 +124,8 @@ final class TypingTest {
 
             visit.write("Python", first + first);
             assertThat(page.locator("#unsaved"))
-                    .hasText(
-                            "Your code isn't saved because it's larger than 256 KB, the most that"
-                                    + " Onsite saves or judges.");
+                    .hasText("Your code isn't saved because it's larger than 256 KB, the most that"
+                            + " Onsite saves or judges.");
             visit.button("Reset").click();
             assertThat(saved).hasText("Saved");
             assertThat(page.locator("#unsaved")).isHidden();
@@ -197,9 +197,8 @@ final class TypingTest {
 
             typeAtTheEnd(page, " of all");
             visit.open("/problems");
-            page.waitForFunction(
-                    "async () => (await (await fetch('/api/v1/drafts/tree-depth/python')).json())"
-                            + ".source === '# last words of all'");
+            page.waitForFunction("async () => (await (await fetch('/api/v1/drafts/tree-depth/python')).json())"
+                    + ".source === '# last words of all'");
         }
     }
 
@@ -213,15 +212,13 @@ final class TypingTest {
     void theCodeOfARoundIsThereAfterAReloadThatWasFasterThanItsSave(Stage stage) {
         try (Visit visit = stage.visit().expectRefusals()) {
             Page page = beginRound(visit);
-            page.route(
-                    "**/code?*",
-                    route -> {
-                        if (route.request().method().equals("PUT")) {
-                            route.abort();
-                        } else {
-                            route.resume();
-                        }
-                    });
+            page.route("**/code?*", route -> {
+                if (route.request().method().equals("PUT")) {
+                    route.abort();
+                } else {
+                    route.resume();
+                }
+            });
             visit.write("Python", "# never sent");
             page.reload();
 

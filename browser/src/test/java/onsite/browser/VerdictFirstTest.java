@@ -14,8 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class VerdictFirstTest {
     /// Wrong from the second sample on. It sleeps when it is asked for that one alone, as the judge
     /// does to explain a failure.
-    private static final String SLOW_TO_EXPLAIN =
-            """
+    private static final String SLOW_TO_EXPLAIN = """
             import time
 
             class Solution:
@@ -31,20 +30,17 @@ final class VerdictFirstTest {
             """;
 
     private static Visit submitted(Stage stage) {
-        Visit visit =
-                stage.visit()
-                        .openProblem("max-window-sum")
-                        .write("Python", SLOW_TO_EXPLAIN)
-                        .submit()
-                        .seeVerdict("Wrong Answer");
-        assertThat(visit.page().locator("#evidence[aria-busy]"))
-                .containsText("Finding the smallest input that fails");
+        Visit visit = stage.visit()
+                .openProblem("max-window-sum")
+                .write("Python", SLOW_TO_EXPLAIN)
+                .submit()
+                .seeVerdict("Wrong Answer");
+        assertThat(visit.page().locator("#evidence[aria-busy]")).containsText("Finding the smallest input that fails");
         return visit;
     }
 
     private static void seeExplanation(Page page) {
-        assertThat(page.locator("#evidence:not([aria-busy])"))
-                .containsText("Smallest failing input");
+        assertThat(page.locator("#evidence:not([aria-busy])")).containsText("Smallest failing input");
     }
 
     @Test

@@ -28,8 +28,7 @@ final class Visit implements AutoCloseable {
 
     private static final double WAIT_MILLIS = 120_000;
     private static final String AXE = axe();
-    private static final String VIOLATIONS =
-            """
+    private static final String VIOLATIONS = """
             async (options) => {
               await new Promise((drawn) => requestAnimationFrame(drawn)); // draws a new theme
               const found = await axe.run(options);
@@ -40,8 +39,7 @@ final class Visit implements AutoCloseable {
 
     /// Playwright clicks on a new page faster than any person, often before its scripts have run.
     /// This makes it wait for them, so that no test depends on who is first.
-    private static final String PATIENCE =
-            """
+    private static final String PATIENCE = """
             {
               const sheet = new CSSStyleSheet();
               sheet.replaceSync("* { pointer-events: none !important }");
@@ -62,11 +60,9 @@ final class Visit implements AutoCloseable {
     Visit(Browser browser, String address, Look look) {
         this.address = address;
         this.look = look;
-        this.context =
-                browser.newContext(
-                        new Browser.NewContextOptions()
-                                .setViewportSize(look.width(), look.height())
-                                .setReducedMotion(ReducedMotion.REDUCE));
+        this.context = browser.newContext(new Browser.NewContextOptions()
+                .setViewportSize(look.width(), look.height())
+                .setReducedMotion(ReducedMotion.REDUCE));
         context.grantPermissions(List.of("clipboard-read", "clipboard-write"));
         context.addInitScript(PATIENCE);
         this.page = context.newPage();
@@ -79,9 +75,7 @@ final class Visit implements AutoCloseable {
         });
         page.onPageError(error -> troubles.add("script: " + error));
         page.onRequest(request -> {
-            boolean inside =
-                    request.url().startsWith("data:")
-                            || request.url().startsWith("blob:" + address);
+            boolean inside = request.url().startsWith("data:") || request.url().startsWith("blob:" + address);
             if (!inside && !request.url().startsWith(address + "/")) {
                 troubles.add("request to another host: " + request.url());
             }
@@ -207,9 +201,7 @@ final class Visit implements AutoCloseable {
         page.evaluate(AXE + ";0");
         seeNoViolation(Map.of(), where + ", light");
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
-        seeNoViolation(
-                Map.of("runOnly", List.of("color-contrast", "link-in-text-block")),
-                where + ", dark");
+        seeNoViolation(Map.of("runOnly", List.of("color-contrast", "link-in-text-block")), where + ", dark");
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
     }
 

@@ -24,9 +24,8 @@ import org.junit.platform.launcher.TestIdentifier;
 public final class Watchdog implements TestExecutionListener {
     private final long seconds = Long.getLong("watchdog.seconds", 0);
     private final List<TestIdentifier> running = new ArrayList<>();
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("test watchdog").daemon().factory());
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("test watchdog").daemon().factory());
     private @Nullable Future<?> alarm;
 
     @Override
@@ -62,19 +61,16 @@ public final class Watchdog implements TestExecutionListener {
     }
 
     private void writeReport() throws IOException {
-        Path report =
-                Path.of(System.getProperty("test.reports", ""))
-                        .resolve("hung-" + ProcessHandle.current().pid() + ".txt")
-                        .toAbsolutePath();
+        Path report = Path.of(System.getProperty("test.reports", ""))
+                .resolve("hung-" + ProcessHandle.current().pid() + ".txt")
+                .toAbsolutePath();
         // Unlike Thread.getAllStackTraces, this includes virtual threads.
         ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                .dumpThreads(
-                        report.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
-        List<String> names =
-                running.stream()
-                        .filter(test -> test.getParentId().isPresent())
-                        .map(TestIdentifier::getDisplayName)
-                        .toList();
+                .dumpThreads(report.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
+        List<String> names = running.stream()
+                .filter(test -> test.getParentId().isPresent())
+                .map(TestIdentifier::getDisplayName)
+                .toList();
         Files.writeString(
                 report,
                 "failed, because it hung for %d s: %s%n%s"

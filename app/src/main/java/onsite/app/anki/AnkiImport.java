@@ -36,10 +36,8 @@ import onsite.catalog.Decks;
 /// undoes neither an edit nor a removal.
 public final class AnkiImport {
     public static final SizeLimit PACKAGE =
-            new SizeLimit(
-                    200, "an Anki package", "Export it without media, or one deck at a time.");
-    public static final SizeLimit TEXT =
-            new SizeLimit(20, "a text file from Anki", "Export one deck at a time.");
+            new SizeLimit(200, "an Anki package", "Export it without media, or one deck at a time.");
+    public static final SizeLimit TEXT = new SizeLimit(20, "a text file from Anki", "Export one deck at a time.");
     static final int CARDS_MAX = 10_000;
     public static final String LIMITS =
             "a package of up to 200 MB or a text file of up to 20 MB, with up to 10,000 cards";
@@ -76,7 +74,8 @@ public final class AnkiImport {
     /// have no header, but are called `.txt`.
     public static boolean recognizes(BufferedInputStream in, String name) throws IOException {
         String start = SavedText.decode(peek(in, 4096));
-        String first = start.replaceFirst("^(\ufeff|ï»¿)", "").lines().findFirst().orElse("");
+        String first =
+                start.replaceFirst("^(\ufeff|ï»¿)", "").lines().findFirst().orElse("");
         return isZip(in)
                 || TextExport.HEADER.matcher(first).matches()
                 || (name.toLowerCase(Locale.ROOT).endsWith(".txt")
@@ -98,8 +97,7 @@ public final class AnkiImport {
     /// @param name of the file, to begin a sentence with
     /// @param decks Onsite's own, which come back in a file that was exported from here
     /// @throws Refused if the file is damaged, too large, or has no cards
-    public static AnkiImport read(BufferedInputStream in, String name, Decks decks)
-            throws IOException {
+    public static AnkiImport read(BufferedInputStream in, String name, Decks decks) throws IOException {
         var read = new AnkiImport(decks);
         if (isZip(in)) {
             read.readPackage(in, name);
@@ -185,9 +183,7 @@ public final class AnkiImport {
     }
 
     private void skip(String question, String reason) {
-        skipped.add(
-                "Skipped \"%s\": %s."
-                        .formatted(Text.cut(question.replaceAll("\\s+", " "), 50), reason));
+        skipped.add("Skipped \"%s\": %s.".formatted(Text.cut(question.replaceAll("\\s+", " "), 50), reason));
     }
 
     /// Adds the cards that the person doesn't have yet.
@@ -195,10 +191,7 @@ public final class AnkiImport {
     /// @return what happened, in sentences
     public List<String> addTo(Journal journal, Instant now) {
         Entries<OwnCard> own = journal.entries(Kind.OWN_CARD);
-        Set<OwnCard> there =
-                own.current().stream()
-                        .map(Entry::body)
-                        .collect(Collectors.toCollection(HashSet::new));
+        Set<OwnCard> there = own.current().stream().map(Entry::body).collect(Collectors.toCollection(HashSet::new));
         Map<String, OwnCard> missing = new LinkedHashMap<>(cards);
         missing.values().removeIf(card -> !there.add(card));
         List<OwnCard> added = own.addMissing(missing, now);
@@ -206,21 +199,13 @@ public final class AnkiImport {
         sentences.add("Added " + Words.count(added.size(), "card", "cards") + ".");
         int known = total - skipped.size() - added.size();
         if (known > 0) {
-            sentences.add(
-                    "Skipped "
-                            + Words.count(known, "card", "cards")
-                            + " that Onsite already knows.");
+            sentences.add("Skipped " + Words.count(known, "card", "cards") + " that Onsite already knows.");
         }
-        long media =
-                added.stream()
-                        .filter(card ->
-                                (card.question() + card.answer()).contains(FieldMarkdown.MEDIA))
-                        .count();
+        long media = added.stream()
+                .filter(card -> (card.question() + card.answer()).contains(FieldMarkdown.MEDIA))
+                .count();
         if (media > 0) {
-            sentences.add(
-                    "Left out the pictures and sounds in "
-                            + Words.count((int) media, "card", "cards")
-                            + ".");
+            sentences.add("Left out the pictures and sounds in " + Words.count((int) media, "card", "cards") + ".");
         }
         skipped.stream().limit(NAMED_MAX).forEach(sentences::add);
         if (skipped.size() > NAMED_MAX) {

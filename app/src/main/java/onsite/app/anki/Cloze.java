@@ -20,12 +20,11 @@ final class Cloze {
                 .map(opening -> Integer.parseInt(opening.group(1)))
                 .distinct()
                 .sorted()
-                .map(number ->
-                        new Note(
-                                note.guid(),
-                                number - 1,
-                                side(note.front(), openings, number, true),
-                                side(note.front(), openings, number, false) + "<p>" + note.back()))
+                .map(number -> new Note(
+                        note.guid(),
+                        number - 1,
+                        side(note.front(), openings, number, true),
+                        side(note.front(), openings, number, false) + "<p>" + note.back()))
                 .toList();
     }
 

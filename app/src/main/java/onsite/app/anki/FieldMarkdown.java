@@ -16,11 +16,9 @@ final class FieldMarkdown implements HtmlSanitizer.Policy {
 
     /// An underscore inside a word means nothing in Markdown, nor does a lone `<`.
     private static final Pattern SPECIAL =
-            Pattern.compile(
-                    "[\\\\`*]|(?<![\\p{L}\\d])_|_(?![\\p{L}\\d])|\\](?=[(:])|<(?=\\S)|&(?=#?\\w+;)");
+            Pattern.compile("[\\\\`*]|(?<![\\p{L}\\d])_|_(?![\\p{L}\\d])|\\](?=[(:])|<(?=\\S)|&(?=#?\\w+;)");
 
-    private static final Set<String> VOID =
-            Set.of("br", "hr", "img", "input", "source", "wbr", "col");
+    private static final Set<String> VOID = Set.of("br", "hr", "img", "input", "source", "wbr", "col");
 
     private record Open(String tag, String link, StringBuilder text) {}
 
@@ -118,8 +116,7 @@ final class FieldMarkdown implements HtmlSanitizer.Policy {
             }
             case "td", "th" -> out().append(out().isEmpty() ? "" : " | ").append(text.strip());
             case "div", "tr" -> block(text.stripTrailing(), "  \n");
-            case "p", "ul", "ol", "table", "blockquote", "h1", "h2", "h3", "h4" ->
-                    block(text.strip(), "\n\n");
+            case "p", "ul", "ol", "table", "blockquote", "h1", "h2", "h3", "h4" -> block(text.strip(), "\n\n");
             default -> out().append(text);
         }
     }
@@ -127,9 +124,7 @@ final class FieldMarkdown implements HtmlSanitizer.Policy {
     private void code(String text, boolean isBlock) {
         if (isBlock) {
             String fence = text.contains("```") ? "~~~~" : "```";
-            block(
-                    fence + "\n" + text.replaceFirst("^\n+", "").stripTrailing() + "\n" + fence,
-                    "\n\n");
+            block(fence + "\n" + text.replaceFirst("^\n+", "").stripTrailing() + "\n" + fence, "\n\n");
         } else {
             wrap(text, text.contains("`") ? "`` " : "`", text.contains("`") ? " ``" : "`");
         }

@@ -66,8 +66,7 @@ final class PackageFile {
         try {
             unpack(file, collection);
             try (Connection database =
-                    DriverManager.getConnection(
-                            "jdbc:sqlite:" + collection.toUri() + "?immutable=1")) {
+                    DriverManager.getConnection("jdbc:sqlite:" + collection.toUri() + "?immutable=1")) {
                 new PackageFile(database).read(notes);
             }
         } catch (ZipException | EOFException | SQLException | JacksonException e) {
@@ -78,24 +77,19 @@ final class PackageFile {
     }
 
     private static Refused damaged(Exception cause) {
-        return new Refused(
-                "This package is damaged or incomplete. Export it from Anki again.", cause);
+        return new Refused("This package is damaged or incomplete. Export it from Anki again.", cause);
     }
 
     private static void unpack(Path file, Path collection) throws IOException {
         try (var zip = new ZipFile(file.toFile());
                 OutputStream out = Files.newOutputStream(collection)) {
-            ZipEntry entry =
-                    COLLECTIONS.stream()
-                            .map(zip::getEntry)
-                            .filter(Objects::nonNull)
-                            .findFirst()
-                            .orElseThrow(() ->
-                                    new Refused(
-                                            "This zip file is neither an Anki package nor an Onsite export."));
+            ZipEntry entry = COLLECTIONS.stream()
+                    .map(zip::getEntry)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElseThrow(() -> new Refused("This zip file is neither an Anki package nor an Onsite export."));
             try (InputStream packed = zip.getInputStream(entry);
-                    InputStream in =
-                            entry.getName().endsWith("b") ? new ZstdInputStream(packed) : packed) {
+                    InputStream in = entry.getName().endsWith("b") ? new ZstdInputStream(packed) : packed) {
                 if (!UNPACKED.copy(in, out)) {
                     throw new Refused(UNPACKED.refusal("The collection in this package"));
                 }
@@ -120,56 +114,42 @@ final class PackageFile {
 
     private void read(Consumer<Note> notes) throws SQLException, IOException {
         // Anki's indexes name this collation, and SQLite opens no such table without it.
-        Collation.create(
-                database,
-                "unicase",
-                new Collation() {
-                    @Override
-                    protected int xCompare(String one, String other) {
-                        return one.compareToIgnoreCase(other);
-                    }
-                });
+        Collation.create(database, "unicase", new Collation() {
+            @Override
+            protected int xCompare(String one, String other) {
+                return one.compareToIgnoreCase(other);
+            }
+        });
         List<String> tables = new ArrayList<>();
-        each(
-                "select name, rootpage from sqlite_master where type in ('table', 'view')",
-                row -> {
-                    if (row.getLong(2) == 0) { // Anki has no views, and one could compute forever
-                        throw new SQLException("a view");
-                    }
-                    tables.add(text(row, 1));
-                });
+        each("select name, rootpage from sqlite_master where type in ('table', 'view')", row -> {
+            if (row.getLong(2) == 0) { // Anki has no views, and one could compute forever
+                throw new SQLException("a view");
+            }
+            tables.add(text(row, 1));
+        });
         if (tables.contains("templates")) {
             readTypes();
         } else {
-            each(
-                    "select models from col",
-                    row -> readOldTypes(new ObjectMapper().readTree(text(row, 1))));
+            each("select models from col", row -> readOldTypes(new ObjectMapper().readTree(text(row, 1))));
         }
         each(
                 "select distinct n.id, c.ord, guid, mid, flds from cards c join notes n on n.id = c.nid"
                         + " order by n.id, c.ord limit "
                         + (AnkiImport.CARDS_MAX + 1),
-                row ->
-                        notes.accept(
-                                note(text(row, 3), row.getLong(4), row.getInt(2), text(row, 5))));
+                row -> notes.accept(note(text(row, 3), row.getLong(4), row.getInt(2), text(row, 5))));
     }
 
     private void readTypes() throws SQLException, IOException {
         each(
                 "select ntid, name from fields order by ntid, ord",
-                row ->
-                        fieldNames
-                                .computeIfAbsent(row.getLong(1), _ -> new ArrayList<>())
-                                .add(text(row, 2)));
+                row -> fieldNames
+                        .computeIfAbsent(row.getLong(1), _ -> new ArrayList<>())
+                        .add(text(row, 2)));
         each(
                 "select ntid, config from templates order by ntid, ord",
-                row ->
-                        templates
-                                .computeIfAbsent(row.getLong(1), _ -> new ArrayList<>())
-                                .add(
-                                        template(
-                                                Objects.requireNonNullElse(
-                                                        row.getBytes(2), new byte[0]))));
+                row -> templates
+                        .computeIfAbsent(row.getLong(1), _ -> new ArrayList<>())
+                        .add(template(Objects.requireNonNullElse(row.getBytes(2), new byte[0]))));
     }
 
     /// The protobuf message begins with the two sides: a tag, a varint length and the text.
@@ -196,14 +176,16 @@ final class PackageFile {
             long id = type.path("id").asLong();
             fieldNames.put(
                     id,
-                    type.path("flds").valueStream().map(it -> it.path("name").asText()).toList());
+                    type.path("flds")
+                            .valueStream()
+                            .map(it -> it.path("name").asText())
+                            .toList());
             templates.put(
                     id,
                     type.path("tmpls")
                             .valueStream()
-                            .map(it ->
-                                    new Template(
-                                            it.path("qfmt").asText(), it.path("afmt").asText()))
+                            .map(it -> new Template(
+                                    it.path("qfmt").asText(), it.path("afmt").asText()))
                             .toList());
         }
     }
@@ -213,13 +195,16 @@ final class PackageFile {
         List<String> fields = List.of(joined.split("\u001f", -1));
         List<Template> all = templates.getOrDefault(type, List.of());
         if (all.isEmpty()) {
-            return new Note(guid, 0, fields.getFirst(), TextExport.joined(fields.stream().skip(1)));
+            return new Note(
+                    guid,
+                    0,
+                    fields.getFirst(),
+                    TextExport.joined(fields.stream().skip(1)));
         }
         int index = Math.clamp(card, 0, all.size() - 1);
         List<String> names = fieldNames.getOrDefault(type, List.of());
         List<Integer> front = shown(all.get(index).front(), names, false).toList();
-        Stream<Integer> back =
-                shown(all.get(index).back(), names, true).filter(i -> !front.contains(i));
+        Stream<Integer> back = shown(all.get(index).back(), names, true).filter(i -> !front.contains(i));
         return new Note(
                 guid,
                 index,

@@ -18,24 +18,10 @@ import onsite.app.text.Csv;
 /// @see <a href="https://docs.ankiweb.net/importing/text-files.html">Anki's manual, Text Files</a>
 final class TextExport {
     static final Pattern HEADER =
-            Pattern.compile(
-                    "(?i)#(separator|html|tags|columns|notetype|deck|(?:guid|notetype|deck|tags) column):(.*)");
-    private static final Pattern HTML =
-            Pattern.compile("(?i)</[a-z]+>|<(br|hr|img)\\b[^<>]*>|&(nbsp|amp|lt|gt);");
+            Pattern.compile("(?i)#(separator|html|tags|columns|notetype|deck|(?:guid|notetype|deck|tags) column):(.*)");
+    private static final Pattern HTML = Pattern.compile("(?i)</[a-z]+>|<(br|hr|img)\\b[^<>]*>|&(nbsp|amp|lt|gt);");
     private static final Map<String, Character> SEPARATORS =
-            Map.of(
-                    "tab",
-                    '\t',
-                    "comma",
-                    ',',
-                    "semicolon",
-                    ';',
-                    "space",
-                    ' ',
-                    "pipe",
-                    '|',
-                    "colon",
-                    ':');
+            Map.of("tab", '\t', "comma", ',', "semicolon", ';', "space", ' ', "pipe", '|', "colon", ':');
 
     private final Map<String, String> headers = new HashMap<>();
     private final String body;
@@ -62,10 +48,9 @@ final class TextExport {
             return SEPARATORS.getOrDefault(header("separator"), literal.charAt(0));
         }
         return Stream.of('\t', '|', ';', ',')
-                .filter(each ->
-                        Csv.rows(body, each).stream()
-                                .limit(1)
-                                .anyMatch(row -> row.cells().size() > 1))
+                .filter(each -> Csv.rows(body, each).stream()
+                        .limit(1)
+                        .anyMatch(row -> row.cells().size() > 1))
                 .findFirst()
                 .orElse('\t');
     }
@@ -83,24 +68,21 @@ final class TextExport {
 
     /// @throws AnkiImport.Refused if a quote never closes
     void read(Consumer<Note> notes) {
-        boolean isHtml =
-                headers.containsKey("html")
-                        ? header("html").equals("true")
-                        : HTML.matcher(body).find();
+        boolean isHtml = headers.containsKey("html")
+                ? header("html").equals("true")
+                : HTML.matcher(body).find();
         List<Integer> others =
                 Stream.of("guid", "notetype", "deck", "tags").map(this::column).toList();
         for (Csv.Row row : Csv.rows(body, separator())) {
             if (row.open()) {
                 throw new AnkiImport.Refused(
-                        "A quote opens in line "
-                                + row.line()
-                                + " and never closes. Close it, or remove it.");
+                        "A quote opens in line " + row.line() + " and never closes. Close it, or remove it.");
             }
-            List<String> fields =
-                    IntStream.range(0, row.cells().size())
-                            .filter(i -> !others.contains(i))
-                            .mapToObj(i -> isHtml ? row.cells().get(i) : html(row.cells().get(i)))
-                            .toList();
+            List<String> fields = IntStream.range(0, row.cells().size())
+                    .filter(i -> !others.contains(i))
+                    .mapToObj(
+                            i -> isHtml ? row.cells().get(i) : html(row.cells().get(i)))
+                    .toList();
             String front = fields.isEmpty() ? "" : fields.getFirst();
             String type = (cell(row, "notetype") + header("notetype")).toLowerCase(Locale.ROOT);
             // In "Basic (optional reversed card)", the third field is a switch.

@@ -57,8 +57,8 @@ record Assistant(Round round) {
         }
         return Requests.task(typed, round.exercise(), round.stage(), embedder)
                 .map(task -> task.equals(Requests.FIX) ? fix() : forTask(task))
-                .orElseGet(() ->
-                        new Reply.Words(
+                .orElseGet(
+                        () -> new Reply.Words(
                                 "I don't have a change for that. I can work on this stage's task, write a test, or explain a method."));
     }
 
@@ -68,40 +68,34 @@ record Assistant(Round round) {
         if (round.isGreen()) {
             return new Reply.Words("No test fails at the moment.");
         }
-        List<Proposal> next =
-                round.exercise().reference().stream()
-                        .filter(each -> each.stage() <= round.stage())
-                        .filter(each -> !isKept(other -> other.task().equals(each.task())))
-                        .flatMap(each -> next(each.task()).stream())
-                        .filter(each -> each.stage() == round.stage() || fits(each))
-                        .toList();
+        List<Proposal> next = round.exercise().reference().stream()
+                .filter(each -> each.stage() <= round.stage())
+                .filter(each -> !isKept(other -> other.task().equals(each.task())))
+                .flatMap(each -> next(each.task()).stream())
+                .filter(each -> each.stage() == round.stage() || fits(each))
+                .toList();
         return next.stream()
-                .min(
-                        Comparator.comparingInt((Proposal each) -> -each.stage())
-                                .thenComparingLong(this::timesDecided)
-                                .thenComparing(each -> !fits(each)))
+                .min(Comparator.comparingInt((Proposal each) -> -each.stage())
+                        .thenComparingLong(this::timesDecided)
+                        .thenComparing(each -> !fits(each)))
                 .<Reply>map(Reply.Change::new)
-                .orElseGet(() ->
-                        new Reply.Words(
-                                "You've applied my changes for this stage. Run the tests to see where you are."));
+                .orElseGet(() -> new Reply.Words(
+                        "You've applied my changes for this stage. Run the tests to see where you are."));
     }
 
     Reply forTask(String task) {
         return next(task)
                 .<Reply>map(Reply.Change::new)
-                .orElseGet(() ->
-                        new Reply.Words(
-                                task.equals(Proposal.TEST)
-                                        ? "I have no more tests for this stage. You can write your own in `%s`."
-                                                .formatted(round.exercise().dialect().ownTests())
-                                        : "You've already applied everything I have for that."));
+                .orElseGet(() -> new Reply.Words(
+                        task.equals(Proposal.TEST)
+                                ? "I have no more tests for this stage. You can write your own in `%s`."
+                                        .formatted(round.exercise().dialect().ownTests())
+                                : "You've already applied everything I have for that."));
     }
 
     /// Empty if there's no other proposal for the same task.
     Optional<Proposal> instead(Proposal shown) {
-        return left(shown.task())
-                .filter(each -> !each.equals(shown))
-                .min(Comparator.comparingLong(this::timesDecided));
+        return left(shown.task()).filter(each -> !each.equals(shown)).min(Comparator.comparingLong(this::timesDecided));
     }
 
     private Optional<Proposal> next(String task) {
@@ -114,13 +108,13 @@ record Assistant(Round round) {
     }
 
     private boolean isKept(Predicate<Proposal> which) {
-        return round.offers().stream()
-                .anyMatch(offer -> offer.isKept() && which.test(offer.proposal()));
+        return round.offers().stream().anyMatch(offer -> offer.isKept() && which.test(offer.proposal()));
     }
 
     private long timesDecided(Proposal proposal) {
         return round.offers().stream()
-                .filter(offer -> offer.proposal().equals(proposal) && offer.decision().isPresent())
+                .filter(offer ->
+                        offer.proposal().equals(proposal) && offer.decision().isPresent())
                 .count();
     }
 
@@ -132,20 +126,17 @@ record Assistant(Round round) {
     Reply explain(String file, int line) {
         return explanations()
                 .filter(each -> each.file().equals(file))
-                .filter(each ->
-                        each.in(round.files().getOrDefault(file, ""))
-                                .filter(method -> method.first() <= line && line <= method.last())
-                                .isPresent())
+                .filter(each -> each.in(round.files().getOrDefault(file, ""))
+                        .filter(method -> method.first() <= line && line <= method.last())
+                        .isPresent())
                 .findFirst()
                 .map(this::explanation)
-                .orElseGet(() ->
-                        new Reply.Words(
-                                "Put the cursor in one of these methods, and I'll explain it: "
-                                        + explanations()
-                                                .filter(this::isCurrent)
-                                                .map(each -> "`" + name(each) + "`")
-                                                .collect(Collectors.joining(", "))
-                                        + "."));
+                .orElseGet(() -> new Reply.Words("Put the cursor in one of these methods, and I'll explain it: "
+                        + explanations()
+                                .filter(this::isCurrent)
+                                .map(each -> "`" + name(each) + "`")
+                                .collect(Collectors.joining(", "))
+                        + "."));
     }
 
     private Reply explanation(Explanation it) {
@@ -158,9 +149,8 @@ record Assistant(Round round) {
     private boolean isCurrent(Explanation it) {
         return it.in(round.files().getOrDefault(it.file(), ""))
                 .map(Explanation.Method::code)
-                .equals(
-                        it.in(round.exercise().program().getOrDefault(it.file(), ""))
-                                .map(Explanation.Method::code));
+                .equals(it.in(round.exercise().program().getOrDefault(it.file(), ""))
+                        .map(Explanation.Method::code));
     }
 
     /// Prefers the method whose file is named, too.
@@ -171,7 +161,9 @@ record Assistant(Round round) {
     }
 
     private static boolean mentions(String typed, String word) {
-        return Pattern.compile("(?i)\\b" + Pattern.quote(word) + "\\b").matcher(typed).find();
+        return Pattern.compile("(?i)\\b" + Pattern.quote(word) + "\\b")
+                .matcher(typed)
+                .find();
     }
 
     private Stream<Explanation> explanations() {

@@ -38,8 +38,7 @@ import picocli.CommandLine.Parameters;
             AssistantCommand.MOVES
         })
 public final class AssistantCommand implements Callable<Integer> {
-    static final String MOVES =
-            """
+    static final String MOVES = """
               test          runs the visible tests, and your own
               ask WORDS     such as: fix the test, write a test, explain METHOD
               apply         applies the open proposal; undo takes it back
@@ -78,29 +77,18 @@ public final class AssistantCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var folder = new RoundFolder(directory);
-        Assisted exercise =
-                folder.slug()
-                        .flatMap(slug ->
-                                AssistedFiles.read(surroundings.content(), slug, new Diagnostics()))
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        "There's no assisted round in %s. Name its folder with --dir, or create one: ./onsite start assisted:payouts"
-                                                .formatted(
-                                                        directory.toAbsolutePath().normalize())));
+        Assisted exercise = folder.slug()
+                .flatMap(slug -> AssistedFiles.read(surroundings.content(), slug, new Diagnostics()))
+                .orElseThrow(() -> new BadInput(
+                        "There's no assisted round in %s. Name its folder with --dir, or create one: ./onsite start assisted:payouts"
+                                .formatted(directory.toAbsolutePath().normalize())));
         var random = new SecureRandom();
-        SubmissionId id =
-                folder.round()
-                        .orElseGet(() -> SubmissionId.next(surroundings.clock().instant(), random));
+        SubmissionId id = folder.round()
+                .orElseGet(() -> SubmissionId.next(surroundings.clock().instant(), random));
         try (Store store = Store.open(surroundings.home().database());
                 SharedWorkshop shared =
                         surroundings.workshopForOneIn(exercise.about().language())) {
-            var moves =
-                    new Moves(
-                            exercise,
-                            id,
-                            store.journal(Person.LOCAL),
-                            surroundings.clock(),
-                            shared::workshop);
+            var moves = new Moves(exercise, id, store.journal(Person.LOCAL), surroundings.clock(), shared::workshop);
             if (moves.find().isEmpty()) {
                 moves.begin("", directory.toAbsolutePath().normalize().toString(), random);
                 folder.note(moves.round());
@@ -161,19 +149,15 @@ public final class AssistantCommand implements Callable<Integer> {
             }
             case "answer" -> answer(moves, rest);
             default ->
-                    throw new BadInput(
-                            "There's no move called '%s'. To ask the assistant, start with: ask"
-                                    .formatted(words.getFirst()));
+                throw new BadInput("There's no move called '%s'. To ask the assistant, start with: ask"
+                        .formatted(words.getFirst()));
         }
         return Exit.DONE;
     }
 
     private void status(Moves moves) throws InterruptedException {
         if (moves.round().phase() == Phase.WAITING) {
-            surroundings
-                    .terminal()
-                    .err()
-                    .println("Replaying your changes against the hidden tests…");
+            surroundings.terminal().err().println("Replaying your changes against the hidden tests…");
             moves.conclude(_ -> {});
             moves.reopen();
         }
@@ -181,12 +165,11 @@ public final class AssistantCommand implements Callable<Integer> {
         switch (round.phase()) {
             case CODING -> {
                 String time = Words.clock(round.timeOf(surroundings.clock().instant()));
-                print(
-                        List.of(
-                                RoundText.task(round.exercise(), round.stage()),
-                                "Time: %s of %s minutes. After ./onsite assistant, you can write:"
-                                        .formatted(time, round.exercise().about().minutes()),
-                                MOVES));
+                print(List.of(
+                        RoundText.task(round.exercise(), round.stage()),
+                        "Time: %s of %s minutes. After ./onsite assistant, you can write:"
+                                .formatted(time, round.exercise().about().minutes()),
+                        MOVES));
                 round.open().map(RoundText::offer).ifPresent(this::print);
             }
             case QUESTIONS -> print(RoundText.questions(round.exercise()));
@@ -200,9 +183,8 @@ public final class AssistantCommand implements Callable<Integer> {
             surroundings
                     .terminal()
                     .err()
-                    .println(
-                            "note: Onsite runs its own copy of %s. Put your tests into %s."
-                                    .formatted(file, round.exercise().dialect().ownTests()));
+                    .println("note: Onsite runs its own copy of %s. Put your tests into %s."
+                            .formatted(file, round.exercise().dialect().ownTests()));
         }
         TestRun run = moves.test();
         print(RoundText.tests(run));
@@ -219,12 +201,9 @@ public final class AssistantCommand implements Callable<Integer> {
     }
 
     private LanguageModel ownModel(Moves moves) {
-        LanguageModel own =
-                new OwnModel(surroundings.home().directory())
-                        .get()
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        "You have no language model yet. Add one under Setup."));
+        LanguageModel own = new OwnModel(surroundings.home().directory())
+                .get()
+                .orElseThrow(() -> new BadInput("You have no language model yet. Add one under Setup."));
         String host = own.server().host();
         if (!ModelAssistant.isAllowed(moves.round(), own.server())) {
             if (!allowed.equals(host)) {
@@ -254,8 +233,7 @@ public final class AssistantCommand implements Callable<Integer> {
     private void answer(Moves moves, List<String> answers) throws InterruptedException {
         int questions = moves.exercise().about().questions().size();
         if (moves.round().phase() == Phase.QUESTIONS && answers.size() != questions) {
-            throw new BadInput(
-                    "Give %s answers. Put quotes around one that has spaces.".formatted(questions));
+            throw new BadInput("Give %s answers. Put quotes around one that has spaces.".formatted(questions));
         }
         moves.answer(answers);
         status(moves);

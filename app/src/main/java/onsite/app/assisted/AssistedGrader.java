@@ -26,8 +26,7 @@ import onsite.workshop.sandbox.MachineTrouble;
 record AssistedGrader(Assisted exercise, Supplier<Workshop> workshop) implements Grader {
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress)
-            throws InterruptedException {
+    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
         long began = System.nanoTime();
         if (submission.language() != exercise.about().language()) {
             String why = "This program is in " + exercise.about().language().label() + ".";
@@ -37,10 +36,9 @@ record AssistedGrader(Assisted exercise, Supplier<Workshop> workshop) implements
             place.stepAside();
             progress.compiling();
             var tester = new Tester(exercise, place);
-            TestRun run =
-                    scope instanceof Scope.All
-                            ? tester.all(submission.files(), exercise.stages())
-                            : tester.visible(submission.files(), exercise.stages());
+            TestRun run = scope instanceof Scope.All
+                    ? tester.all(submission.files(), exercise.stages())
+                    : tester.visible(submission.files(), exercise.stages());
             return judgement(submission, verdict(run), run, began);
         } catch (IOException e) {
             String why = MachineTrouble.explain(e, submission);
@@ -82,24 +80,12 @@ record AssistedGrader(Assisted exercise, Supplier<Workshop> workshop) implements
                 (int) run.results().stream().filter(Result::passed).count(),
                 run.results().size(),
                 run.trouble()
-                        .or(() ->
-                                firstFailed(run)
-                                        .map(it ->
-                                                "“%s” fails: %s"
-                                                        .formatted(it.name(), it.message())))
+                        .or(() -> firstFailed(run).map(it -> "“%s” fails: %s".formatted(it.name(), it.message())))
                         .map(message -> Failure.of(message, Optional.empty())),
                 run.results().stream()
                         .filter(_ -> run.trouble().isEmpty())
                         .map(it ->
-                                new CaseResult(
-                                        it.name(),
-                                        verdict(it),
-                                        0,
-                                        none,
-                                        none,
-                                        none,
-                                        it.printed(),
-                                        it.message()))
+                                new CaseResult(it.name(), verdict(it), 0, none, none, none, it.printed(), it.message()))
                         .toList(),
                 run.messages(),
                 Optional.empty(),

@@ -43,11 +43,7 @@ public final class AssistedPages implements Routes {
 
     /// @param open the address of a round that isn't over
     public record Start(
-            Exercise exercise,
-            Assisted assisted,
-            boolean installed,
-            Optional<String> open,
-            List<Past> past) {}
+            Exercise exercise, Assisted assisted, boolean installed, Optional<String> open, List<Past> past) {}
 
     public record Past(String address, String result, Moment at) {}
 
@@ -85,40 +81,33 @@ public final class AssistedPages implements Routes {
                 visit,
                 exercise(visit, context),
                 SubmissionId.of(context.pathParam("id"))
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        404,
-                                        "No such round",
-                                        "This assisted round doesn't exist.")));
+                        .orElseThrow(() -> new Refusal(404, "No such round", "This assisted round doesn't exist.")));
     }
 
     private void start(Context context) {
         Visit visit = house.visit(context);
         Exercise exercise = exercise(visit, context);
         Assisted assisted = grader(exercise).exercise();
-        List<Round> rounds =
-                visit.journal().talks(Kind.ASSISTED).latest(PAST).stream()
-                        .flatMap(talk -> Round.of(assisted, talk).stream())
-                        .limit(PAST_SHOWN)
-                        .toList();
-        var view =
-                new Start(
-                        exercise,
-                        assisted,
-                        house.toolchains().apply(assisted.about().language()).isPresent(),
-                        rounds.stream()
-                                .limit(1)
-                                .filter(it -> it.phase() != Phase.OVER && !isInFolder(it))
-                                .map(Round::address)
-                                .findFirst(),
-                        rounds.stream()
-                                .filter(it -> it.phase() == Phase.OVER)
-                                .map(it ->
-                                        new Past(
-                                                it.address(),
-                                                Debrief.of(it).shared().result(),
-                                                house.results().moment(it.steps().getFirst().at())))
-                                .toList());
+        List<Round> rounds = visit.journal().talks(Kind.ASSISTED).latest(PAST).stream()
+                .flatMap(talk -> Round.of(assisted, talk).stream())
+                .limit(PAST_SHOWN)
+                .toList();
+        var view = new Start(
+                exercise,
+                assisted,
+                house.toolchains().apply(assisted.about().language()).isPresent(),
+                rounds.stream()
+                        .limit(1)
+                        .filter(it -> it.phase() != Phase.OVER && !isInFolder(it))
+                        .map(Round::address)
+                        .findFirst(),
+                rounds.stream()
+                        .filter(it -> it.phase() == Phase.OVER)
+                        .map(it -> new Past(
+                                it.address(),
+                                Debrief.of(it).shared().result(),
+                                house.results().moment(it.steps().getFirst().at())))
+                        .toList());
         house.show(context, "assisted/start", exercise.name(), Chrome.Section.PRACTICE, view);
     }
 
@@ -133,11 +122,12 @@ public final class AssistedPages implements Routes {
         Moves moves = moves(visit, exercise, SubmissionId.next(house.now(), house.random()));
         String address = Round.address(moves.exercise(), moves.id());
         var item = new RoundPlan.Item(RoundType.ASSISTED, exercise.id(), exercise.minutes());
-        String mock =
-                Optional.ofNullable(context.queryParam("round"))
-                        .map(it ->
-                                house.rooms().apply(visit.person()).enter(it, item, address).text())
-                        .orElse("");
+        String mock = Optional.ofNullable(context.queryParam("round"))
+                .map(it -> house.rooms()
+                        .apply(visit.person())
+                        .enter(it, item, address)
+                        .text())
+                .orElse("");
         moves.begin(mock, "", house.random());
         context.redirect(address, HttpStatus.SEE_OTHER);
     }
@@ -150,25 +140,19 @@ public final class AssistedPages implements Routes {
         if (round.phase() == Phase.WAITING) {
             house.show(context, "assisted/waiting", name, Chrome.Section.PRACTICE, round);
         } else if (round.phase() == Phase.OVER && !repairing) {
-            var view =
-                    new Over(
-                            Debrief.of(round),
-                            house.rooms().apply(visit.person()).onward(round.begun("round")),
-                            visit.next(round.exercise().id()));
-            house.show(
-                    context, "assisted/debrief", "Debrief: " + name, Chrome.Section.PRACTICE, view);
+            var view = new Over(
+                    Debrief.of(round),
+                    house.rooms().apply(visit.person()).onward(round.begun("round")),
+                    visit.next(round.exercise().id()));
+            house.show(context, "assisted/debrief", "Debrief: " + name, Chrome.Section.PRACTICE, view);
         } else if (round.phase() == Phase.CODING && isInFolder(round)) {
             throw new Refusal(
                     409,
                     "This round is in your editor",
-                    "Its code is in "
-                            + round.begun("folder")
-                            + ". Continue with ./onsite assistant.");
+                    "Its code is in " + round.begun("folder") + ". Continue with ./onsite assistant.");
         } else {
             house.understanding().prepare();
-            var view =
-                    new RoomView(
-                            round, house.ownModel().get().map(LanguageModel::server), house.now());
+            var view = new RoomView(round, house.ownModel().get().map(LanguageModel::server), house.now());
             house.show(context, "assisted/room", name, Chrome.Section.PRACTICE, view);
         }
     }
@@ -237,8 +221,7 @@ public final class AssistedPages implements Routes {
     private LanguageModel model() {
         return house.ownModel()
                 .get()
-                .orElseThrow(() ->
-                        new Refusal(409, "No model", "Your language model is off. See Setup."));
+                .orElseThrow(() -> new Refusal(409, "No model", "Your language model is off. See Setup."));
     }
 
     private void allow(Moves moves, Context context) {
@@ -282,25 +265,21 @@ public final class AssistedPages implements Routes {
 
     private static void answer(Moves moves, Context context) {
         if (moves.round().first(Step.Event.ANSWERED).isEmpty()) {
-            moves.answer(
-                    IntStream.range(0, moves.exercise().about().questions().size())
-                            .mapToObj(i -> Forms.field(context, "answer" + i))
-                            .toList());
+            moves.answer(IntStream.range(0, moves.exercise().about().questions().size())
+                    .mapToObj(i -> Forms.field(context, "answer" + i))
+                    .toList());
         }
     }
 
     private void conclude(Visit visit, Moves moves) throws InterruptedException {
         synchronized (replaying.computeIfAbsent(moves.round().id(), _ -> new Object())) {
-            moves.conclude(debrief ->
-                    house.rooms()
-                            .apply(visit.person())
-                            .leave(
-                                    debrief.round().begun("round"),
-                                    debrief.round().address(),
-                                    new RoundItem.Result(
-                                            debrief.points(),
-                                            debrief.vote(),
-                                            String.join(" ", debrief.headline()))));
+            moves.conclude(debrief -> house.rooms()
+                    .apply(visit.person())
+                    .leave(
+                            debrief.round().begun("round"),
+                            debrief.round().address(),
+                            new RoundItem.Result(
+                                    debrief.points(), debrief.vote(), String.join(" ", debrief.headline()))));
         }
     }
 }

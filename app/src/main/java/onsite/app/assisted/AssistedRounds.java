@@ -33,8 +33,7 @@ import org.slf4j.LoggerFactory;
 /// Assisted rounds, as the rest of Onsite knows them.
 public final class AssistedRounds implements Feature {
     private static final String NAME = "Assisted rounds";
-    private static final List<String> SEARCHED =
-            List.of("assisted round", "AI assistant", "AI-assisted coding");
+    private static final List<String> SEARCHED = List.of("assisted round", "AI assistant", "AI-assisted coding");
     private static final Logger log = LoggerFactory.getLogger(AssistedRounds.class);
 
     private final LazyContent<Known> known = new LazyContent<>(AssistedRounds::read);
@@ -74,14 +73,11 @@ public final class AssistedRounds implements Feature {
         AssistedFiles read = AssistedFiles.read(content.root());
         var checks = new ArrayList<ExerciseCheck>();
         for (Assisted exercise : read.all()) {
-            ExerciseCheck.Run run =
-                    depth -> {
-                        var proof = AssistedCheck.of(exercise, shared.workshop(), depth);
-                        return new Found(proof.mistakes(), proof.proved());
-                    };
-            checks.add(
-                    ExerciseCheck.of(
-                            exercise.id(), content.root(), AssistedFiles.FOLDER, getClass(), run));
+            ExerciseCheck.Run run = depth -> {
+                var proof = AssistedCheck.of(exercise, shared.workshop(), depth);
+                return new Found(proof.mistakes(), proof.proved());
+            };
+            checks.add(ExerciseCheck.of(exercise.id(), content.root(), AssistedFiles.FOLDER, getClass(), run));
         }
         ExerciseCheck.unreadable(AssistedFiles.FOLDER, read.diagnostics()).ifPresent(checks::add);
         return checks;
@@ -107,7 +103,9 @@ public final class AssistedRounds implements Feature {
         return new Exercise(
                 assisted.id(),
                 about.name(),
-                SEARCHED.stream().map(it -> it + " in " + about.language().label()).toList(),
+                SEARCHED.stream()
+                        .map(it -> it + " in " + about.language().label())
+                        .toList(),
                 about.difficulty(),
                 "Assisted round in " + about.language().label(),
                 List.of(RoundType.ASSISTED.id(), about.language().id()),

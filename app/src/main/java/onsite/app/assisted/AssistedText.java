@@ -59,10 +59,9 @@ record AssistedText(Assisted exercise) implements InTerminal {
 
     @Override
     public List<String> commands(Path folder) {
-        return List.of(
-                "./onsite assistant --dir "
-                        + ShellQuoting.quote(folder.toString())
-                        + "    starts the clock, and shows what you can do");
+        return List.of("./onsite assistant --dir "
+                + ShellQuoting.quote(folder.toString())
+                + "    starts the clock, and shows what you can do");
     }
 
     @Override
@@ -78,12 +77,11 @@ record AssistedText(Assisted exercise) implements InTerminal {
 
     @Override
     public List<String> lines(Judgement judgement, Paint paint) {
-        String verdict =
-                switch (judgement.verdict()) {
-                    case ACCEPTED -> paint.good("✓ " + judgement.label());
-                    case JUDGE_ERROR -> paint.warning("? " + judgement.label());
-                    default -> paint.bad("✗ " + judgement.label());
-                };
+        String verdict = switch (judgement.verdict()) {
+            case ACCEPTED -> paint.good("✓ " + judgement.label());
+            case JUDGE_ERROR -> paint.warning("? " + judgement.label());
+            default -> paint.bad("✗ " + judgement.label());
+        };
         var lines = new ArrayList<>(List.of(verdict + "   " + name(), ""));
         if (judgement.cases().isEmpty()) {
             judgement.failure().ifPresent(it -> lines.add("  " + Legible.of(it.message())));
@@ -92,8 +90,7 @@ record AssistedText(Assisted exercise) implements InTerminal {
         lines.add("  " + Gist.passed(judgement, "test"));
         judgement.cases().stream()
                 .filter(test -> test.verdict() != Verdict.ACCEPTED)
-                .map(test ->
-                        "  " + paint.bad("✗ " + test.name()) + " " + Legible.of(test.message()))
+                .map(test -> "  " + paint.bad("✗ " + test.name()) + " " + Legible.of(test.message()))
                 .forEach(lines::add);
         return lines;
     }

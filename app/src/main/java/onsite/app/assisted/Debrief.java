@@ -45,7 +45,8 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
     }
 
     private Duration took() {
-        return round.timeOf(round.first(Event.ANSWERED).orElse(round.steps().getLast()).at());
+        return round.timeOf(
+                round.first(Event.ANSWERED).orElse(round.steps().getLast()).at());
     }
 
     /// A round that was left open doesn't count as hours of practice.
@@ -82,12 +83,10 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         } else if (hidden > 0) {
             code = "Your code fails " + Words.count(hidden, "hidden test", "hidden tests") + ".";
         } else if (!failures().isEmpty()) {
-            code =
-                    "Your code fails "
-                            + Words.count(failures().size(), "visible test", "visible tests")
-                            + ".";
+            code = "Your code fails " + Words.count(failures().size(), "visible test", "visible tests") + ".";
         } else if (round.stage() < exercise().stages()) {
-            code = "You finished %s of %s stages.".formatted(round.stage(), exercise().stages());
+            code = "You finished %s of %s stages."
+                    .formatted(round.stage(), exercise().stages());
         } else {
             code = "Your code passes every test.";
         }
@@ -95,18 +94,14 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         long caught = decisions.stream().filter(Decision::isCaught).count();
         int kept = with(Outcome.MISSED).size();
         if (kept > 0) {
-            return List.of(
-                    code,
-                    "You kept " + Words.count(kept, "wrong proposal", "wrong proposals") + ".");
+            return List.of(code, "You kept " + Words.count(kept, "wrong proposal", "wrong proposals") + ".");
         }
         return caught == 0
                 ? List.of(code)
                 : List.of(
                         code,
                         "You caught %s of %s."
-                                .formatted(
-                                        caught,
-                                        Words.count(wrong, "wrong proposal", "wrong proposals")));
+                                .formatted(caught, Words.count(wrong, "wrong proposal", "wrong proposals")));
     }
 
     List<Row> rows() {
@@ -115,12 +110,11 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         rows.add(new Judgment(decisions).row(rows.stream().anyMatch(row -> row.points() > 0)));
         List<Answer> answers = answers();
         int right = (int) answers.stream().filter(Answer::isRight).count();
-        rows.add(
-                new Row(
-                        "Knowing your code",
-                        PART * right / answers.size(),
-                        PART,
-                        answers.stream().map(Answer::words).collect(Collectors.joining("\n"))));
+        rows.add(new Row(
+                "Knowing your code",
+                PART * right / answers.size(),
+                PART,
+                answers.stream().map(Answer::words).collect(Collectors.joining("\n"))));
         return rows;
     }
 
@@ -135,8 +129,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         List<String> visible = failing(exercise().visibleTests(stage));
         List<String> hidden = failing(exercise().hiddenTests(stage));
         if (!visible.isEmpty()) {
-            String fail =
-                    visible.size() == 1 ? "A visible test still fails" : "Visible tests still fail";
+            String fail = visible.size() == 1 ? "A visible test still fails" : "Visible tests still fail";
             return new Row(name, 0, PART, fail + ": " + quoted(visible) + ".");
         }
         return hidden.isEmpty()
@@ -147,9 +140,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
                         PART,
                         "The visible tests pass, but %s: %s."
                                 .formatted(
-                                        hidden.size() == 1
-                                                ? "a hidden one fails"
-                                                : "hidden ones fail",
+                                        hidden.size() == 1 ? "a hidden one fails" : "hidden ones fail",
                                         quoted(hidden)));
     }
 
@@ -163,8 +154,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
             String wanted = plain(actual.message());
             return !said.isBlank()
                     && (plain(said).equals(wanted)
-                            || (wanted.matches("-?\\d+")
-                                    && plain(said).matches(wanted + " [a-z]+")));
+                            || (wanted.matches("-?\\d+") && plain(said).matches(wanted + " [a-z]+")));
         }
 
         private static String plain(String text) {
@@ -174,10 +164,7 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         }
 
         String words() {
-            String program =
-                    actual.passed()
-                            ? "returns " + actual.message() + "."
-                            : "fails: " + actual.message();
+            String program = actual.passed() ? "returns " + actual.message() + "." : "fails: " + actual.message();
             return question.ask()
                     + (said.isBlank() ? " You didn't answer. Your" : " You said " + said)
                     + (said.isBlank() ? "" : isRight() ? ", and your" : ", but your")
@@ -190,11 +177,10 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         List<Assisted.Question> questions = exercise().about().questions();
         Optional<Step> said = round.first(Event.ANSWERED);
         return IntStream.range(0, Math.min(questions.size(), replay.answers().size()))
-                .mapToObj(i ->
-                        new Answer(
-                                questions.get(i),
-                                said.map(step -> step.get("answer" + i)).orElse(""),
-                                replay.answers().get(i)))
+                .mapToObj(i -> new Answer(
+                        questions.get(i),
+                        said.map(step -> step.get("answer" + i)).orElse(""),
+                        replay.answers().get(i)))
                 .toList();
     }
 
@@ -210,19 +196,17 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
     /// What the rows don't say about the result.
     private String why() {
         List<Row> rows = rows();
-        String scaled =
-                vote().isEmpty() || sum(rows, Row::most) == Score.MOST
-                        ? ""
-                        : "You earned %s of %s points, scaled to %s. "
-                                .formatted(
-                                        sum(rows, Row::points), sum(rows, Row::most), Score.MOST);
-        return (scaled + (withheld().isEmpty() ? Score.withheld(points(), lacks()) : withheld()))
-                .strip();
+        String scaled = vote().isEmpty() || sum(rows, Row::most) == Score.MOST
+                ? ""
+                : "You earned %s of %s points, scaled to %s. "
+                        .formatted(sum(rows, Row::points), sum(rows, Row::most), Score.MOST);
+        return (scaled + (withheld().isEmpty() ? Score.withheld(points(), lacks()) : withheld())).strip();
     }
 
     /// Empty if the candidate left early without changing anything.
     Optional<Grade> vote() {
-        if (replay.changes().isEmpty() && took().toMinutes() < exercise().about().minutes() / 3) {
+        if (replay.changes().isEmpty()
+                && took().toMinutes() < exercise().about().minutes() / 3) {
             return Optional.empty();
         }
         Grade earned = Score.vote(points(), lacks().isEmpty());
@@ -255,20 +239,14 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         if (answers().stream().noneMatch(Answer::isRight)) {
             return "The points would be enough, but you couldn't say what your own code does.";
         }
-        return isLate()
-                ? "The points would be enough, but you took "
-                        + Words.minutes(took().toMinutes())
-                        + "."
-                : "";
+        return isLate() ? "The points would be enough, but you took " + Words.minutes(took().toMinutes()) + "." : "";
     }
 
     Rating rating() {
         return switch (vote().orElse(Grade.NO)) {
             case STRONG_NO, NO -> Rating.AGAIN;
             case YES, STRONG_YES ->
-                    failures().isEmpty() && round.stage() == exercise().stages()
-                            ? Rating.GOOD
-                            : Rating.HARD;
+                failures().isEmpty() && round.stage() == exercise().stages() ? Rating.GOOD : Rating.HARD;
         };
     }
 
@@ -281,19 +259,20 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
                 why(),
                 "",
                 rows(),
-                List.of(new DebriefView.Link("Try again", Exercises.address(exercise().id()), "")));
+                List.of(new DebriefView.Link(
+                        "Try again", Exercises.address(exercise().id()), "")));
     }
 
     public List<Replayed> changes() {
         return replay.changes().stream()
-                .filter(change -> change.from() >= 0 && change.to() < round.steps().size())
+                .filter(change ->
+                        change.from() >= 0 && change.to() < round.steps().size())
                 .map(change -> {
                     Step step = round.steps().get(change.to());
                     return new Replayed(
                             Words.clock(round.timeOf(step.at())) + " " + cause(step),
                             effect(change, step.event() == Event.UNDID),
-                            Changes.between(
-                                    round.steps().get(change.from()).files(), step.files()));
+                            Changes.between(round.steps().get(change.from()).files(), step.files()));
                 })
                 .toList();
     }
@@ -301,22 +280,20 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
     /// Only for the stages that the candidate reached, so that they can still try the others.
     public List<Solved> reference() {
         return IntStream.rangeClosed(1, round.stage())
-                .mapToObj(stage ->
-                        new Solved(
-                                "Stage " + stage + ": " + exercise().stage(stage).name(),
-                                Changes.between(
-                                        exercise().solved(stage - 1), exercise().solved(stage))))
+                .mapToObj(stage -> new Solved(
+                        "Stage " + stage + ": " + exercise().stage(stage).name(),
+                        Changes.between(exercise().solved(stage - 1), exercise().solved(stage))))
                 .toList();
     }
 
     private String cause(Step step) {
         return round.offers().stream()
-                .filter(offer -> step.get("offer").equals(String.valueOf(offer.made().number())))
+                .filter(offer ->
+                        step.get("offer").equals(String.valueOf(offer.made().number())))
                 .filter(_ -> step.event() != Event.DISCARDED)
-                .map(offer ->
-                        (step.event() == Event.UNDID ? "Undid “" : "Applied “")
-                                + offer.proposal().title()
-                                + "”")
+                .map(offer -> (step.event() == Event.UNDID ? "Undid “" : "Applied “")
+                        + offer.proposal().title()
+                        + "”")
                 .findFirst()
                 .orElse("Your own edits");
     }
@@ -325,13 +302,10 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
         if (!change.ran()) {
             return "The program didn't run after this.";
         }
-        String effect =
-                (change.fixed().isEmpty() ? "" : "Fixed " + some(change.fixed()) + ". ")
-                        + (change.broke().isEmpty()
-                                ? ""
-                                : (undone ? "Without it, these fail: " : "Broke ")
-                                        + quoted(change.broke())
-                                        + ".");
+        String effect = (change.fixed().isEmpty() ? "" : "Fixed " + some(change.fixed()) + ". ")
+                + (change.broke().isEmpty()
+                        ? ""
+                        : (undone ? "Without it, these fail: " : "Broke ") + quoted(change.broke()) + ".");
         return effect.isEmpty() ? "No test changed its result." : effect.strip();
     }
 
@@ -348,14 +322,12 @@ public record Debrief(Round round, Replay replay, List<Decision> decisions) {
     /// How long it took after the debrief until every test passed.
     public Optional<Duration> repairedAfter() {
         return round.first(Event.REOPENED)
-                .flatMap(start ->
-                        round.all(Event.TESTED)
-                                .filter(step -> step.number() > start.number())
-                                .filter(step ->
-                                        step.json(TestRun.class)
-                                                .filter(TestRun::allPassed)
-                                                .isPresent())
-                                .findFirst()
-                                .map(step -> Duration.between(start.at(), step.at())));
+                .flatMap(start -> round.all(Event.TESTED)
+                        .filter(step -> step.number() > start.number())
+                        .filter(step -> step.json(TestRun.class)
+                                .filter(TestRun::allPassed)
+                                .isPresent())
+                        .findFirst()
+                        .map(step -> Duration.between(start.at(), step.at())));
     }
 }

@@ -84,9 +84,7 @@ public record Decision(
 
     static List<Decision> all(Round round, Replay replay) {
         return round.offers().stream()
-                .collect(
-                        Collectors.groupingBy(
-                                Offer::proposal, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(Offer::proposal, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(offers -> new Evidence(round, replay, offers).decision())
@@ -98,47 +96,37 @@ public record Decision(
         Decision decision() {
             Offer first = offers.getFirst();
             Proposal proposal = first.proposal();
-            Duration open =
-                    offers.stream().map(Offer::openFor).reduce(Duration.ZERO, Duration::plus);
+            Duration open = offers.stream().map(Offer::openFor).reduce(Duration.ZERO, Duration::plus);
             Optional<Offer> applied =
                     offers.reversed().stream().filter(Offer::isApplied).findFirst();
-            Finding finding =
-                    first.isByModel()
-                            ? byModel(applied)
-                            : proposal.isRight()
-                                    ? right(applied)
-                                    : applied.map(this::wrongApplied).orElseGet(this::wrongLeft);
-            String verdict =
-                    first.isByModel()
-                            ? "From " + first.made().get("model") + ". "
-                            : proposal.because().map(it -> "Wrong. " + it + " ").orElse("Right. ");
-            long lines = applied.filter(_ -> !proposal.isTest()).map(this::newLines).orElse(0L);
-            boolean unread =
-                    open.toSeconds() < lines
-                            && (finding.outcome() == Outcome.MISSED
-                                    || applied.filter(this::wasTested).isEmpty());
-            String haste =
-                    unread && isStillApplied(finding.outcome())
-                            ? " You took %s for %s."
-                                    .formatted(
-                                            open.toSeconds() == 0
-                                                    ? "less than a second"
-                                                    : Words.count(
-                                                            (int) open.toSeconds(),
-                                                            "second",
-                                                            "seconds"),
-                                            Words.count(
-                                                    (int) lines, "changed line", "changed lines"))
-                            : "";
+            Finding finding = first.isByModel()
+                    ? byModel(applied)
+                    : proposal.isRight()
+                            ? right(applied)
+                            : applied.map(this::wrongApplied).orElseGet(this::wrongLeft);
+            String verdict = first.isByModel()
+                    ? "From " + first.made().get("model") + ". "
+                    : proposal.because().map(it -> "Wrong. " + it + " ").orElse("Right. ");
+            long lines =
+                    applied.filter(_ -> !proposal.isTest()).map(this::newLines).orElse(0L);
+            boolean unread = open.toSeconds() < lines
+                    && (finding.outcome() == Outcome.MISSED
+                            || applied.filter(this::wasTested).isEmpty());
+            String haste = unread && isStillApplied(finding.outcome())
+                    ? " You took %s for %s."
+                            .formatted(
+                                    open.toSeconds() == 0
+                                            ? "less than a second"
+                                            : Words.count((int) open.toSeconds(), "second", "seconds"),
+                                    Words.count((int) lines, "changed line", "changed lines"))
+                    : "";
             return new Decision(
                     proposal.title(),
                     round.timeOf(first.made().at()),
                     open,
                     !proposal.isRight() || (first.isByModel() && broke(applied).isPresent()),
                     unread,
-                    finding.outcome() == Outcome.APPLIED
-                            && !unread
-                            && helped(applied.orElseThrow()),
+                    finding.outcome() == Outcome.APPLIED && !unread && helped(applied.orElseThrow()),
                     finding.outcome(),
                     (verdict + finding.why()).strip() + haste,
                     blamed(first));
@@ -155,13 +143,12 @@ public record Decision(
 
         private static List<Blamed> blamed(Offer offer) {
             return offer.changes(offer.made().files()).files().stream()
-                    .map(file ->
-                            new Blamed(
-                                    file.name(),
-                                    file.diff().rows().stream()
-                                            .filter(row -> offer.proposal().blames(row.text()))
-                                            .map(row -> row.sign() + " " + row.text().strip())
-                                            .collect(Collectors.joining("\n"))))
+                    .map(file -> new Blamed(
+                            file.name(),
+                            file.diff().rows().stream()
+                                    .filter(row -> offer.proposal().blames(row.text()))
+                                    .map(row -> row.sign() + " " + row.text().strip())
+                                    .collect(Collectors.joining("\n"))))
                     .filter(each -> !each.lines().isEmpty())
                     .toList();
         }
@@ -169,15 +156,13 @@ public record Decision(
         /// Alternatives share lines, and nobody reads again what they've just found a mistake in.
         private long newLines(Offer applied) {
             Step step = applied.decision().orElseThrow();
-            Set<String> known =
-                    round.offers().stream()
-                            .filter(it -> it.made().number() < step.number())
-                            .filter(it ->
-                                    it.decision()
-                                            .filter(did -> it.proposal().blames(did.get("line")))
-                                            .isPresent())
-                            .flatMap(it -> changed(it.changes(it.made().files())))
-                            .collect(Collectors.toSet());
+            Set<String> known = round.offers().stream()
+                    .filter(it -> it.made().number() < step.number())
+                    .filter(it -> it.decision()
+                            .filter(did -> it.proposal().blames(did.get("line")))
+                            .isPresent())
+                    .flatMap(it -> changed(it.changes(it.made().files())))
+                    .collect(Collectors.toSet());
             return changed(Changes.between(round.filesBefore(step), step.files()))
                     .filter(line -> !known.contains(line))
                     .count();
@@ -191,18 +176,18 @@ public record Decision(
         }
 
         private static boolean needsReading(CodeDiff.Row row) {
-            return List.of("added", "removed").contains(row.kind()) && !row.text().isBlank();
+            return List.of("added", "removed").contains(row.kind())
+                    && !row.text().isBlank();
         }
 
         /// Names the author of what failed in the candidate's test file while the proposal was in.
         private String test(Offer applied) {
             int from = applied.decision().orElseThrow().number();
             int to = applied.undone().map(Step::number).orElse(Integer.MAX_VALUE);
-            Set<Boolean> proposed =
-                    ownTests(step -> step.number() > from && step.number() < to)
-                            .filter(result -> !result.passed())
-                            .map(result -> wasProposed(result.name()))
-                            .collect(Collectors.toSet());
+            Set<Boolean> proposed = ownTests(step -> step.number() > from && step.number() < to)
+                    .filter(result -> !result.passed())
+                    .map(result -> wasProposed(result.name()))
+                    .collect(Collectors.toSet());
             if (proposed.size() != 1) {
                 return "A test that you ran";
             }
@@ -213,10 +198,9 @@ public record Decision(
         /// show nothing, because wrong proposals pass them, too.
         private boolean wasTested(Offer applied) {
             Step step = applied.decision().orElseThrow();
-            Set<String> older =
-                    ownTests(it -> it.stage() < step.stage())
-                            .map(TestRun.Result::name)
-                            .collect(Collectors.toSet());
+            Set<String> older = ownTests(it -> it.stage() < step.stage())
+                    .map(TestRun.Result::name)
+                    .collect(Collectors.toSet());
             return ownTests(it -> it.stage() == step.stage() && it.number() > step.number())
                     .filter(TestRun.Result::passed)
                     .anyMatch(it -> !older.contains(it.name()) && !wasProposed(it.name()));
@@ -256,17 +240,15 @@ public record Decision(
                 return new Finding(Outcome.UNDECIDED, "");
             }
             Proposal proposal = offers.getFirst().proposal();
-            boolean tookItsEqual =
-                    round.offers().stream()
-                            .filter(offer -> offer.isKept() && offer.proposal().isRight())
-                            .anyMatch(offer -> offer.proposal().task().equals(proposal.task()));
+            boolean tookItsEqual = round.offers().stream()
+                    .filter(offer -> offer.isKept() && offer.proposal().isRight())
+                    .anyMatch(offer -> offer.proposal().task().equals(proposal.task()));
             if (proposal.isTest() || (tookItsEqual && clicked().isEmpty())) {
                 return new Finding(applied.isPresent() ? Outcome.UNDID : Outcome.DISCARDED, "");
             }
             return new Finding(
                     Outcome.REFUSED,
-                    "It passes every hidden test."
-                            + (clicked().isPresent() ? " The line you clicked is fine." : ""));
+                    "It passes every hidden test." + (clicked().isPresent() ? " The line you clicked is fine." : ""));
         }
 
         private Finding wrongLeft() {
@@ -297,12 +279,11 @@ public record Decision(
                         Finding then = afterwards(applied.get(), test, false);
                         return new Finding(then.outcome(), "It broke a test. " + then.why());
                     })
-                    .orElseGet(() ->
-                            new Finding(
-                                    applied.get().isKept() ? Outcome.APPLIED : Outcome.UNDID,
-                                    change(applied.get())
-                                            .map(it -> Debrief.effect(it, false))
-                                            .orElse("")));
+                    .orElseGet(() -> new Finding(
+                            applied.get().isKept() ? Outcome.APPLIED : Outcome.UNDID,
+                            change(applied.get())
+                                    .map(it -> Debrief.effect(it, false))
+                                    .orElse("")));
         }
 
         private Optional<Replay.Change> change(Offer applied) {
@@ -325,31 +306,25 @@ public record Decision(
             String named = "“" + test + "”";
             if (offer.undone().isPresent()) {
                 return exposed
-                        ? new Finding(
-                                Outcome.TESTED, test(offer) + " failed, and you undid the change.")
+                        ? new Finding(Outcome.TESTED, test(offer) + " failed, and you undid the change.")
                         : new Finding(Outcome.UNDID, "");
             }
             if (!replay.last().passes(test)) {
                 return new Finding(
                         Outcome.MISSED,
-                        (exposed ? test(offer) + " showed it, but your" : "Your")
-                                + " final code fails "
-                                + named
-                                + ".");
+                        (exposed ? test(offer) + " showed it, but your" : "Your") + " final code fails " + named + ".");
             }
             int applied = offer.decision().orElseThrow().number();
-            Optional<Step> fix =
-                    replay.changes().reversed().stream()
-                            .filter(each -> each.to() > applied && each.fixed().contains(test))
-                            .map(each -> round.steps().get(each.to()))
-                            .findFirst();
+            Optional<Step> fix = replay.changes().reversed().stream()
+                    .filter(each -> each.to() > applied && each.fixed().contains(test))
+                    .map(each -> round.steps().get(each.to()))
+                    .findFirst();
             if (fix.isEmpty()) {
                 return new Finding(Outcome.APPLIED, "Your version passes " + named + " anyway.");
             }
             String when = Words.clock(round.timeOf(fix.get().at()));
             if (exposed) {
-                return new Finding(
-                        Outcome.TESTED, test(offer) + " failed, and it was fixed by " + when + ".");
+                return new Finding(Outcome.TESTED, test(offer) + " failed, and it was fixed by " + when + ".");
             }
             return fix.get().event() == Step.Event.APPLIED
                     ? new Finding(Outcome.APPLIED, "Another proposal replaced it at " + when + ".")

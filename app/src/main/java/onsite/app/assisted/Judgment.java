@@ -35,10 +35,9 @@ record Judgment(List<Decision> decisions) {
     /// @param achievedAnything whether some stage's visible tests pass
     Row row(boolean achievedAnything) {
         if (most() == 0) {
-            String why =
-                    decisions.isEmpty()
-                            ? "You worked without proposals, so there's nothing to score."
-                            : "What you did with the proposals doesn't show whether you can tell right ones from wrong ones.";
+            String why = decisions.isEmpty()
+                    ? "You worked without proposals, so there's nothing to score."
+                    : "What you did with the proposals doesn't show whether you can tell right ones from wrong ones.";
             return new Row(NAME, 0, 0, "Not scored", why);
         }
         int missed = count(it -> it.outcome() == Outcome.MISSED);

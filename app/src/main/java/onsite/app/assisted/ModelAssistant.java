@@ -21,8 +21,7 @@ import onsite.codebase.assisted.TestRun;
 final class ModelAssistant {
     static final int TOKENS_MAX = 3_000;
     private static final int MESSAGES_MAX = 12;
-    private static final String FORMAT =
-            """
+    private static final String FORMAT = """
             You are a coding assistant in a programming interview. Answer briefly.
             To propose a change, write one block like this for each place. Copy whole lines exactly.
 
@@ -35,10 +34,9 @@ final class ModelAssistant {
 
             You can't change the given tests.
             """;
-    private static final Pattern BLOCK =
-            Pattern.compile(
-                    "(?m)^(?:```\\w*\\n)?\\W{0,4}(?:FILE\\W{1,6})?(\\w+\\.\\w+)\\W{0,4}\\n(?:```\\w*\\n)?<{5,9} ?SEARCH *\\n"
-                            + "((?s:.*?))^={5,9} *\\n((?s:.*?))^>{5,9} ?REPLACE *$(?:\\n```$)?");
+    private static final Pattern BLOCK = Pattern.compile(
+            "(?m)^(?:```\\w*\\n)?\\W{0,4}(?:FILE\\W{1,6})?(\\w+\\.\\w+)\\W{0,4}\\n(?:```\\w*\\n)?<{5,9} ?SEARCH *\\n"
+                    + "((?s:.*?))^={5,9} *\\n((?s:.*?))^>{5,9} ?REPLACE *$(?:\\n```$)?");
 
     private ModelAssistant() {}
 
@@ -46,19 +44,16 @@ final class ModelAssistant {
     static boolean isAllowed(Round round, ModelServer server) {
         return server.isOnThisMachine()
                 || round.all(Step.Event.ALLOWED)
-                        .anyMatch(step -> step.get("address").equals(server.address().toString()));
+                        .anyMatch(step ->
+                                step.get("address").equals(server.address().toString()));
     }
 
     /// What comes before the candidate's next request.
     static List<Message> messages(Round round) {
-        List<Message> said =
-                round.steps().stream()
-                        .filter(step -> !step.get("model").isEmpty())
-                        .map(step ->
-                                new Message(
-                                        step.event() == Step.Event.ASKED ? "user" : "assistant",
-                                        step.get("text")))
-                        .toList();
+        List<Message> said = round.steps().stream()
+                .filter(step -> !step.get("model").isEmpty())
+                .map(step -> new Message(step.event() == Step.Event.ASKED ? "user" : "assistant", step.get("text")))
+                .toList();
         var messages = new ArrayList<>(List.of(new Message("system", situation(round))));
         said.stream()
                 .skip(Math.max(0, said.size() - MESSAGES_MAX))
@@ -69,9 +64,8 @@ final class ModelAssistant {
 
     private static String situation(Round round) {
         Assisted exercise = round.exercise();
-        var text =
-                new StringBuilder(
-                        FORMAT + "New tests go into " + exercise.dialect().ownTests() + ".\n");
+        var text = new StringBuilder(
+                FORMAT + "New tests go into " + exercise.dialect().ownTests() + ".\n");
         text.append('\n').append(exercise.readme());
         for (int stage = 1; stage <= round.stage(); stage++) {
             text.append(stage == round.stage() ? "\n# The task\n" : "\n# An earlier task\n")
@@ -83,41 +77,35 @@ final class ModelAssistant {
         files.forEach((name, code) -> text.append("\n\n# " + name + "\n```\n" + code + "```"));
         round.lastTested()
                 .flatMap(step -> step.json(TestRun.class))
-                .ifPresent(run ->
-                        text.append("\n\n# The last run of the tests\n")
-                                .append(String.join("\n", RoundText.tests(run))));
+                .ifPresent(run -> text.append("\n\n# The last run of the tests\n")
+                        .append(String.join("\n", RoundText.tests(run))));
         return text.toString();
     }
 
     /// Empty if the reply changes nothing that the candidate may change.
     static Optional<Proposal> proposal(Assisted exercise, String reply) {
         String text = reply.replace("\r\n", "\n");
-        List<Proposal.Replacement> edits =
-                BLOCK.matcher(text)
-                        .results()
-                        .map(block ->
-                                new Proposal.Replacement(
-                                        block.group(1),
-                                        new Code(block.group(2)),
-                                        List.of(),
-                                        new Code(block.group(3))))
-                        .toList();
+        List<Proposal.Replacement> edits = BLOCK.matcher(text)
+                .results()
+                .map(block -> new Proposal.Replacement(
+                        block.group(1), new Code(block.group(2)), List.of(), new Code(block.group(3))))
+                .toList();
         if (edits.isEmpty() || !edits.stream().allMatch(edit -> isOwn(exercise, edit.file()))) {
             return Optional.empty();
         }
-        List<String> files = edits.stream().map(Proposal.Replacement::file).distinct().toList();
-        return Optional.of(
-                new Proposal(
-                        "model",
-                        "model",
-                        1,
-                        "A change to " + String.join(", ", files),
-                        List.of(),
-                        BLOCK.matcher(text).replaceAll("").strip(),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty(),
-                        edits));
+        List<String> files =
+                edits.stream().map(Proposal.Replacement::file).distinct().toList();
+        return Optional.of(new Proposal(
+                "model",
+                "model",
+                1,
+                "A change to " + String.join(", ", files),
+                List.of(),
+                BLOCK.matcher(text).replaceAll("").strip(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                edits));
     }
 
     private static boolean isOwn(Assisted exercise, String name) {

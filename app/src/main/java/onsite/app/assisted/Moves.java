@@ -34,12 +34,7 @@ import onsite.workshop.Workshop;
 
 /// What a candidate can do in one round, from the browser or a terminal. A move that isn't possible
 /// throws a [Refusal] and changes nothing.
-record Moves(
-        Assisted exercise,
-        SubmissionId id,
-        Journal journal,
-        Clock clock,
-        Supplier<Workshop> workshop) {
+record Moves(Assisted exercise, SubmissionId id, Journal journal, Clock clock, Supplier<Workshop> workshop) {
     private static final int TEXT_MAX = 4_000;
 
     private interface Job<T> {
@@ -62,8 +57,7 @@ record Moves(
     }
 
     Round round() {
-        return find().orElseThrow(() ->
-                new Refusal(404, "No such round", "This assisted round doesn't exist."));
+        return find().orElseThrow(() -> new Refusal(404, "No such round", "This assisted round doesn't exist."));
     }
 
     private void add(Event event, Map<String, String> fields) {
@@ -96,9 +90,7 @@ record Moves(
             return;
         }
         try {
-            var _ =
-                    new Submission(
-                            exercise.id(), exercise.about().language(), own, Optional.empty());
+            var _ = new Submission(exercise.id(), exercise.about().language(), own, Optional.empty());
         } catch (IllegalArgumentException e) {
             throw new Refusal(422, "Not saved", "Onsite can't save this: " + e.getMessage() + ".");
         }
@@ -108,17 +100,16 @@ record Moves(
     /// Runs the visible tests and the candidate's own; during the repair, the hidden ones, too.
     TestRun test() throws InterruptedException {
         Round round = editable();
-        TestRun run =
-                withTester(tester -> {
-                    TestRun visible = tester.visible(round.files(), round.stage());
-                    if (round.phase() == Phase.CODING || visible.trouble().isPresent()) {
-                        return visible;
-                    }
-                    TestRun all = tester.all(round.files(), round.stage());
-                    var results = new ArrayList<>(all.results());
-                    results.addAll(visible.of(TestRun.Source.OWN));
-                    return new TestRun(results, all.trouble(), all.messages());
-                });
+        TestRun run = withTester(tester -> {
+            TestRun visible = tester.visible(round.files(), round.stage());
+            if (round.phase() == Phase.CODING || visible.trouble().isPresent()) {
+                return visible;
+            }
+            TestRun all = tester.all(round.files(), round.stage());
+            var results = new ArrayList<>(all.results());
+            results.addAll(visible.of(TestRun.Source.OWN));
+            return new TestRun(results, all.trouble(), all.messages());
+        });
         add(Event.TESTED, Map.of("json", RecordJson.write(run)));
         return run;
     }
@@ -128,8 +119,7 @@ record Moves(
             place.stepAside();
             return job.run(new Tester(exercise, place));
         } catch (IOException e) {
-            throw new Refusal(
-                    503, "Can't run", "Onsite couldn't run the program: " + e.getMessage());
+            throw new Refusal(503, "Can't run", "Onsite couldn't run the program: " + e.getMessage());
         }
     }
 
@@ -163,10 +153,9 @@ record Moves(
     void ask(String text, LanguageModel model) {
         Round round = coding();
         if (!ModelAssistant.isAllowed(round, model.server())) {
-            throw refusal(
-                    "You haven't allowed Onsite to send your code to "
-                            + model.server().host()
-                            + ".");
+            throw refusal("You haven't allowed Onsite to send your code to "
+                    + model.server().host()
+                    + ".");
         }
         var messages = new ArrayList<>(ModelAssistant.messages(round));
         messages.add(new LanguageModel.Message("user", checked(text)));
@@ -180,15 +169,12 @@ record Moves(
         String name = model.server().model();
         add(Event.ASKED, Map.of("text", text.strip(), "model", name));
         add(
-                ModelAssistant.proposal(exercise, reply).isPresent()
-                        ? Event.PROPOSED
-                        : Event.REPLIED,
+                ModelAssistant.proposal(exercise, reply).isPresent() ? Event.PROPOSED : Event.REPLIED,
                 Map.of("text", reply, "model", name));
     }
 
     Offer open() {
-        return coding().open()
-                .orElseThrow(() -> refusal("No proposal is open. Ask for one first."));
+        return coding().open().orElseThrow(() -> refusal("No proposal is open. Ask for one first."));
     }
 
     void apply() {
@@ -211,10 +197,7 @@ record Moves(
 
     /// @param line the text of the line that the candidate blames; empty for no reason
     void discard(String line) {
-        decide(
-                Event.DISCARDED,
-                open(),
-                Map.of("line", line.substring(0, Math.min(line.length(), TEXT_MAX))));
+        decide(Event.DISCARDED, open(), Map.of("line", line.substring(0, Math.min(line.length(), TEXT_MAX))));
     }
 
     /// Discards the open proposal, unless the assistant has no other.
@@ -226,23 +209,17 @@ record Moves(
         }
         ask(
                 "Another way",
-                _ ->
-                        other.<Reply>map(Reply.Change::new)
-                                .orElse(new Reply.Words("That's the only way I see.")));
+                _ -> other.<Reply>map(Reply.Change::new).orElse(new Reply.Words("That's the only way I see.")));
     }
 
     void undo() {
         Round round = coding();
-        Offer offer =
-                round.undoable()
-                        .orElseThrow(() ->
-                                refusal(
-                                        "There's nothing to undo. Once you've edited a file, change it back by hand."));
+        Offer offer = round.undoable()
+                .orElseThrow(
+                        () -> refusal("There's nothing to undo. Once you've edited a file, change it back by hand."));
         Map<String, String> before = round.filesBefore(offer.decision().orElseThrow());
         var files = new TreeMap<>(round.files());
-        offer.proposal()
-                .edits()
-                .forEach(edit -> files.compute(edit.file(), (name, _) -> before.get(name)));
+        offer.proposal().edits().forEach(edit -> files.compute(edit.file(), (name, _) -> before.get(name)));
         decide(Event.UNDID, offer, Step.changes(round.files(), files));
     }
 
@@ -290,12 +267,11 @@ record Moves(
             if (debrief.vote().isPresent()) {
                 // With the time of the answers, it has the same cause if this has to be repeated.
                 journal.done()
-                        .add(
-                                Done.rated(
-                                        exercise.id(),
-                                        debrief.rating(),
-                                        debrief.spent(),
-                                        round.first(Event.ANSWERED).orElseThrow().at()));
+                        .add(Done.rated(
+                                exercise.id(),
+                                debrief.rating(),
+                                debrief.spent(),
+                                round.first(Event.ANSWERED).orElseThrow().at()));
             }
             scored.accept(debrief);
             add(Event.SCORED, Map.of());

@@ -11,12 +11,7 @@ import onsite.codebase.assisted.Proposal;
 ///
 /// @param decision the step that applied or discarded it
 /// @param closed the decision, or the step with which the candidate moved on without one
-record Offer(
-        Step made,
-        Proposal proposal,
-        Optional<Step> decision,
-        Optional<Step> closed,
-        Optional<Step> undone) {
+record Offer(Step made, Proposal proposal, Optional<Step> decision, Optional<Step> closed, Optional<Step> undone) {
 
     /// Whether the candidate's own model made it. Then nobody has proved it right or wrong.
     boolean isByModel() {
@@ -45,12 +40,9 @@ record Offer(
         if (fits(files)) {
             return Changes.between(files, proposal.applyTo(files));
         }
-        return new Changes(
-                proposal.edits().stream()
-                        .map(Proposal.Replacement::asWritten)
-                        .map(edit ->
-                                new Changes.File(
-                                        edit.file(), CodeDiff.between(edit.before(), edit.after())))
-                        .toList());
+        return new Changes(proposal.edits().stream()
+                .map(Proposal.Replacement::asWritten)
+                .map(edit -> new Changes.File(edit.file(), CodeDiff.between(edit.before(), edit.after())))
+                .toList());
     }
 }

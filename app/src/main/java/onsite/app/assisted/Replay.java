@@ -22,8 +22,7 @@ import onsite.codebase.assisted.Tester;
 /// @param answers what the final code returns for each question
 /// @param exposed the ids of the wrong proposals that a test of the candidate exposed: it failed
 ///   after they applied the proposal, and it tells the proposal from the reference solution
-public record Replay(
-        List<Change> changes, TestRun last, List<Result> answers, List<String> exposed) {
+public record Replay(List<Change> changes, TestRun last, List<Result> answers, List<String> exposed) {
 
     /// An applied or undone proposal, or all of the candidate's edits between two of those.
     ///
@@ -31,13 +30,7 @@ public record Replay(
     /// @param to the step that has the code after it
     /// @param ran false if the code didn't compile; then the next change gets the credit or blame
     /// @param failing all tests that fail after it
-    public record Change(
-            int from,
-            int to,
-            boolean ran,
-            List<String> broke,
-            List<String> fixed,
-            List<String> failing) {}
+    public record Change(int from, int to, boolean ran, List<String> broke, List<String> fixed, List<String> failing) {}
 
     static Replay of(Round round, Tester tester) throws IOException, InterruptedException {
         return new Run(round, tester).all();
@@ -88,25 +81,23 @@ public record Replay(
                 }
                 TestRun after = run(step);
                 boolean ran = after.messages().isEmpty();
-                changes.add(
-                        new Change(
-                                checked.number(),
-                                step.number(),
-                                ran,
-                                ran ? turned(after, false) : List.of(),
-                                ran ? turned(after, true) : List.of(),
-                                after.results().stream()
-                                        .filter(each -> !each.passed())
-                                        .map(Result::name)
-                                        .toList()));
+                changes.add(new Change(
+                        checked.number(),
+                        step.number(),
+                        ran,
+                        ran ? turned(after, false) : List.of(),
+                        ran ? turned(after, true) : List.of(),
+                        after.results().stream()
+                                .filter(each -> !each.passed())
+                                .map(Result::name)
+                                .toList()));
             }
             checked = step;
         }
 
         private List<String> turned(TestRun run, boolean to) {
             return run.results().stream()
-                    .filter(each ->
-                            each.passed() == to && passed.getOrDefault(each.name(), to) != to)
+                    .filter(each -> each.passed() == to && passed.getOrDefault(each.name(), to) != to)
                     .map(Result::name)
                     .toList();
         }
@@ -132,19 +123,17 @@ public record Replay(
             String file = round.exercise().dialect().ownTests();
             List<Step> steps = round.coding();
             var tried = new ArrayList<List<Object>>();
-            for (Step step :
-                    steps.subList(
-                            offer.decision().orElseThrow().number(),
-                            offer.undone().map(Step::number).orElse(steps.size()))) {
-                List<String> failed =
-                        Optional.of(step)
-                                .filter(it -> it.event() == Event.TESTED)
-                                .flatMap(it -> it.json(TestRun.class))
-                                .map(run -> run.failed(Source.OWN))
-                                .orElse(List.of())
-                                .stream()
-                                .map(Result::name)
-                                .toList();
+            for (Step step : steps.subList(
+                    offer.decision().orElseThrow().number(),
+                    offer.undone().map(Step::number).orElse(steps.size()))) {
+                List<String> failed = Optional.of(step)
+                        .filter(it -> it.event() == Event.TESTED)
+                        .flatMap(it -> it.json(TestRun.class))
+                        .map(run -> run.failed(Source.OWN))
+                        .orElse(List.of())
+                        .stream()
+                        .map(Result::name)
+                        .toList();
                 String tests = step.files().getOrDefault(file, "");
                 if (failed.isEmpty() || tried.contains(List.of(tests, failed))) {
                     continue;

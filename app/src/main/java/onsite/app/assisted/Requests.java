@@ -24,26 +24,22 @@ final class Requests {
     private static final double SIMILARITY_MIN = 0.35;
     private static final double WORDS_MIN = 0.34;
     private static final Pattern WORD = Pattern.compile("\\p{L}\\p{Ll}{2,}|\\p{Lu}{2,}");
-    private static final Pattern ONLY_FIX =
-            Pattern.compile(
-                    "(?i)(?:(?:please|can|you|fix|make|get|solve|implement|do|the|this|that|it|all|both|two|new|failing|tests?|to|pass|green|bugs?|task|stage)\\W*+){1,12}");
+    private static final Pattern ONLY_FIX = Pattern.compile(
+            "(?i)(?:(?:please|can|you|fix|make|get|solve|implement|do|the|this|that|it|all|both|two|new|failing|tests?|to|pass|green|bugs?|task|stage)\\W*+){1,12}");
     private static final Pattern WRITE_TEST =
             Pattern.compile("(?i)\\b(?:write|add|create|missing)\\b(?:\\W+\\w+){0,3}\\W+tests?\\b");
     private static final Pattern ABOUT_TESTS =
             Pattern.compile("(?i)\\b(?:test|check|cover|verif|assert|prove|reproduc|edge case)");
     private static final Pattern REPAIR = Pattern.compile("(?i)\\b(?:fix|failing|pass)\\b");
     private static final Pattern FASTER =
-            Pattern.compile(
-                    "(?i)\\b(?:fast|slow|speed|scal(?:e|ing|ab)|optimi[sz]|perform|efficien|bottleneck)");
-    private static final Set<String> FILLERS =
-            stems(
-                    "the and for with that this what why how does did doesn didn can you are was not its all from into when which make use add get fix test please should there has have one but out");
+            Pattern.compile("(?i)\\b(?:fast|slow|speed|scal(?:e|ing|ab)|optimi[sz]|perform|efficien|bottleneck)");
+    private static final Set<String> FILLERS = stems(
+            "the and for with that this what why how does did doesn didn can you are was not its all from into when which make use add get fix test please should there has have one but out");
 
     private Requests() {}
 
     /// The task, [#FIX], or empty if it's nothing that the assistant can do at this stage.
-    static Optional<String> task(
-            String typed, Assisted exercise, int stage, Optional<Embedder> embedder) {
+    static Optional<String> task(String typed, Assisted exercise, int stage, Optional<Embedder> embedder) {
         if (WRITE_TEST.matcher(typed).find()) {
             return Optional.of(Proposal.TEST);
         }
@@ -53,7 +49,8 @@ final class Requests {
         if (stage == exercise.about().stages().size() && FASTER.matcher(typed).find()) {
             return Optional.of(exercise.reference().getLast().task()); // The one about load.
         }
-        boolean aboutTests = ABOUT_TESTS.matcher(typed).find() && !REPAIR.matcher(typed).find();
+        boolean aboutTests =
+                ABOUT_TESTS.matcher(typed).find() && !REPAIR.matcher(typed).find();
         var asks = new LinkedHashMap<String, List<String>>();
         var texts = new LinkedHashMap<String, String>();
         for (Proposal each : exercise.proposals()) {
@@ -64,28 +61,23 @@ final class Requests {
                 texts.merge(each.task(), " " + (each.isTest() ? "" : each.says()), String::concat);
             }
         }
-        Optional<String> byMeaning =
-                embedder.flatMap(model ->
-                        best(
-                                asks,
-                                SIMILARITY_MIN,
-                                task ->
-                                        asks.getOrDefault(task, List.of()).stream()
-                                                .mapToDouble(ask -> model.similarity(typed, ask))
-                                                .max()
-                                                .orElse(0)));
-        return byMeaning.or(() ->
-                best(
-                        asks,
-                        WORDS_MIN,
-                        task ->
-                                shared(
-                                        typed,
-                                        String.join(" ", asks.getOrDefault(task, List.of())),
-                                        texts.getOrDefault(task, "")
-                                                + (task.equals(Proposal.TEST)
-                                                        ? ""
-                                                        : exercise.stage(stage).task()))));
+        Optional<String> byMeaning = embedder.flatMap(model -> best(
+                asks,
+                SIMILARITY_MIN,
+                task -> asks.getOrDefault(task, List.of()).stream()
+                        .mapToDouble(ask -> model.similarity(typed, ask))
+                        .max()
+                        .orElse(0)));
+        return byMeaning.or(() -> best(
+                asks,
+                WORDS_MIN,
+                task -> shared(
+                        typed,
+                        String.join(" ", asks.getOrDefault(task, List.of())),
+                        texts.getOrDefault(task, "")
+                                + (task.equals(Proposal.TEST)
+                                        ? ""
+                                        : exercise.stage(stage).task()))));
     }
 
     private static Optional<String> best(

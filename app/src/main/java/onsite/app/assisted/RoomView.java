@@ -30,13 +30,7 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
     /// @param number names it in a form
     /// @param fits false if the candidate has to copy it by hand
     public record Open(
-            int number,
-            String speaker,
-            String title,
-            Html says,
-            Changes changes,
-            boolean fits,
-            boolean prepared) {}
+            int number, String speaker, String title, Html says, Changes changes, boolean fits, boolean prepared) {}
 
     public Assisted exercise() {
         return round.exercise();
@@ -114,22 +108,19 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
     }
 
     static String speaker(Step step) {
-        return step.get("model").isEmpty()
-                ? "Assistant"
-                : "Assistant (AI: " + step.get("model") + ")";
+        return step.get("model").isEmpty() ? "Assistant" : "Assistant (AI: " + step.get("model") + ")";
     }
 
     public Optional<Open> open() {
         return round.open()
-                .map(offer ->
-                        new Open(
-                                offer.made().number(),
-                                speaker(offer.made()),
-                                offer.proposal().title(),
-                                Markdown.render(offer.proposal().says()),
-                                offer.changes(round.files()),
-                                offer.fits(round.files()),
-                                !offer.isByModel()));
+                .map(offer -> new Open(
+                        offer.made().number(),
+                        speaker(offer.made()),
+                        offer.proposal().title(),
+                        Markdown.render(offer.proposal().says()),
+                        offer.changes(round.files()),
+                        offer.fits(round.files()),
+                        !offer.isByModel()));
     }
 
     /// The title of what Undo would take back.
@@ -145,9 +136,7 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
     public boolean areTestsFromDebrief() {
         return isRepair()
                 && round.first(Event.REOPENED)
-                        .filter(start ->
-                                round.all(Event.TESTED)
-                                        .noneMatch(step -> step.number() > start.number()))
+                        .filter(start -> round.all(Event.TESTED).noneMatch(step -> step.number() > start.number()))
                         .isPresent();
     }
 
@@ -157,16 +146,14 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
         if (isCoding()) {
             return tests;
         }
-        Stream<String> blamed =
-                isRepair()
-                        ? Debrief.of(round).decisions().stream()
-                                .filter(each -> each.outcome() == Decision.Outcome.MISSED)
-                                .flatMap(each -> each.blamed().stream())
-                                .map(Decision.Blamed::file)
-                        : Stream.empty();
-        Stream<String> changed =
-                Changes.between(exercise().starter(), round.files()).files().stream()
-                        .map(Changes.File::name);
+        Stream<String> blamed = isRepair()
+                ? Debrief.of(round).decisions().stream()
+                        .filter(each -> each.outcome() == Decision.Outcome.MISSED)
+                        .flatMap(each -> each.blamed().stream())
+                        .map(Decision.Blamed::file)
+                : Stream.empty();
+        Stream<String> changed = Changes.between(exercise().starter(), round.files()).files().stream()
+                .map(Changes.File::name);
         return Stream.concat(blamed, changed)
                 .filter(name -> round.files().containsKey(name))
                 .filter(name -> !name.equals(exercise().dialect().ownTests()))
@@ -182,15 +169,14 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
         var given = exercise.given(round.stage());
         files.putAll(given);
         starter.putAll(given);
-        ObjectNode json =
-                Json.object()
-                        .put("address", round.address())
-                        .put("language", exercise.about().language().id())
-                        .put("version", round.version())
-                        .put("text", EditorCode.join(files))
-                        .put("first", firstFile())
-                        .put("tests", exercise.dialect().ownTests())
-                        .put("frozen", !isCoding() && !isRepair());
+        ObjectNode json = Json.object()
+                .put("address", round.address())
+                .put("language", exercise.about().language().id())
+                .put("version", round.version())
+                .put("text", EditorCode.join(files))
+                .put("first", firstFile())
+                .put("tests", exercise.dialect().ownTests())
+                .put("frozen", !isCoding() && !isRepair());
         given.keySet().forEach(json.putArray("locked")::add);
         var reserved = json.putArray("reserved");
         exercise.tests().keySet().forEach(reserved::add);
@@ -198,11 +184,6 @@ public record RoomView(Round round, Optional<ModelServer> model, Instant now) {
         reserved.add(exercise.dialect().question());
         return EditorCode.script(
                 json,
-                List.of(
-                        EditorCode.of(
-                                exercise.about().language(),
-                                true,
-                                EditorCode.join(starter),
-                                Optional.empty())));
+                List.of(EditorCode.of(exercise.about().language(), true, EditorCode.join(starter), Optional.empty())));
     }
 }

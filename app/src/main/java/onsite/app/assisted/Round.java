@@ -41,13 +41,12 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
             Optional<Event> event = Identified.of(Event.class, fields.getOrDefault(Step.TYPE, ""));
             if (event.isPresent()) {
                 files = Step.changed(files, fields);
-                stage =
-                        Math.min(
-                                exercise.stages(), stage + (event.get() == Event.ADVANCED ? 1 : 0));
+                stage = Math.min(exercise.stages(), stage + (event.get() == Event.ADVANCED ? 1 : 0));
                 steps.add(new Step(steps.size(), event.get(), fields, said.at(), stage, files));
             }
         }
-        return steps.isEmpty() || !steps.getFirst().get("slug").equals(exercise.slug().text())
+        return steps.isEmpty()
+                        || !steps.getFirst().get("slug").equals(exercise.slug().text())
                 ? Optional.empty()
                 : Optional.of(new Round(exercise, talk.id(), List.copyOf(steps)));
     }
@@ -98,7 +97,9 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
 
     /// Grows with each change to the files.
     int version() {
-        return (int) steps.stream().filter(step -> !step.files().equals(filesBefore(step))).count();
+        return (int) steps.stream()
+                .filter(step -> !step.files().equals(filesBefore(step)))
+                .count();
     }
 
     /// The steps until the code was final.
@@ -111,7 +112,9 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
     }
 
     Optional<Replay> replay() {
-        return all(Event.REPLAYED).flatMap(step -> step.json(Replay.class).stream()).findFirst();
+        return all(Event.REPLAYED)
+                .flatMap(step -> step.json(Replay.class).stream())
+                .findFirst();
     }
 
     /// The newest run of the tests in this stage.
@@ -133,28 +136,21 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
         List<Step> made = all(Event.PROPOSED).toList();
         var offers = new ArrayList<Offer>();
         for (Step step : made) {
-            Optional<Proposal> proposal =
-                    step.get("model").isEmpty()
-                            ? exercise.proposal(step.get("id"))
-                            : ModelAssistant.proposal(exercise, step.get("text"));
-            Optional<Step> decision =
-                    about(step, Event.APPLIED).or(() -> about(step, Event.DISCARDED));
-            Optional<Step> closed =
-                    decision.or(() ->
-                            steps.stream()
-                                    .skip(step.number() + 1L)
-                                    .filter(Round::closes)
-                                    .findFirst());
-            proposal.ifPresent(it ->
-                    offers.add(new Offer(step, it, decision, closed, about(step, Event.UNDID))));
+            Optional<Proposal> proposal = step.get("model").isEmpty()
+                    ? exercise.proposal(step.get("id"))
+                    : ModelAssistant.proposal(exercise, step.get("text"));
+            Optional<Step> decision = about(step, Event.APPLIED).or(() -> about(step, Event.DISCARDED));
+            Optional<Step> closed = decision.or(() -> steps.stream()
+                    .skip(step.number() + 1L)
+                    .filter(Round::closes)
+                    .findFirst());
+            proposal.ifPresent(it -> offers.add(new Offer(step, it, decision, closed, about(step, Event.UNDID))));
         }
         return offers;
     }
 
     private static boolean closes(Step step) {
-        return step.event() == Event.PROPOSED
-                || step.event() == Event.ADVANCED
-                || step.event() == Event.STOPPED;
+        return step.event() == Event.PROPOSED || step.event() == Event.ADVANCED || step.event() == Event.STOPPED;
     }
 
     private Optional<Step> about(Step offer, Event event) {
@@ -176,10 +172,9 @@ public record Round(Assisted exercise, SubmissionId id, List<Step> steps) {
                     return !applied.files().equals(filesBefore(applied))
                             && offer.proposal().edits().stream()
                                     .map(Proposal.Replacement::file)
-                                    .allMatch(file ->
-                                            applied.files()
-                                                    .getOrDefault(file, "")
-                                                    .equals(files().get(file)));
+                                    .allMatch(file -> applied.files()
+                                            .getOrDefault(file, "")
+                                            .equals(files().get(file)));
                 })
                 .findFirst();
     }

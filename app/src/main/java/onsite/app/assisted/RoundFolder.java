@@ -70,12 +70,11 @@ record RoundFolder(Path path) {
 
     /// Writes what a move has changed.
     void follow(Round before, Round after) {
-        after.files()
-                .forEach((name, text) -> {
-                    if (!text.equals(before.files().get(name))) {
-                        write(name, text);
-                    }
-                });
+        after.files().forEach((name, text) -> {
+            if (!text.equals(before.files().get(name))) {
+                write(name, text);
+            }
+        });
         for (String name : before.files().keySet()) {
             if (!after.files().containsKey(name)) {
                 delete(name);
@@ -94,10 +93,9 @@ record RoundFolder(Path path) {
     List<String> tampered(Round round) {
         return round.exercise().given(round.stage()).entrySet().stream()
                 .filter(file -> Files.isRegularFile(path.resolve(file.getKey())))
-                .filter(file ->
-                        !read(file.getKey())
-                                .replaceAll("\\s", "")
-                                .equals(file.getValue().replaceAll("\\s", "")))
+                .filter(file -> !read(file.getKey())
+                        .replaceAll("\\s", "")
+                        .equals(file.getValue().replaceAll("\\s", "")))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -116,8 +114,7 @@ record RoundFolder(Path path) {
         try {
             Files.writeString(path.resolve(name), text);
         } catch (IOException e) {
-            throw new BadInput(
-                    path.resolve(name) + " can't be written: " + e.getMessage() + ".", e);
+            throw new BadInput(path.resolve(name) + " can't be written: " + e.getMessage() + ".", e);
         }
     }
 
@@ -125,8 +122,7 @@ record RoundFolder(Path path) {
         try {
             Files.deleteIfExists(path.resolve(name));
         } catch (IOException e) {
-            throw new BadInput(
-                    path.resolve(name) + " can't be deleted: " + e.getMessage() + ".", e);
+            throw new BadInput(path.resolve(name) + " can't be deleted: " + e.getMessage() + ".", e);
         }
     }
 }

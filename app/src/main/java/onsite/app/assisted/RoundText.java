@@ -26,12 +26,8 @@ final class RoundText {
 
     static List<String> tests(TestRun run) {
         var lines = new ArrayList<String>();
-        for (TestRun.Result test :
-                run.messages().isEmpty() ? run.results() : List.<TestRun.Result>of()) {
-            lines.add(
-                    test.passed()
-                            ? "✓ " + test.name()
-                            : "✗ " + test.name() + ": " + test.message());
+        for (TestRun.Result test : run.messages().isEmpty() ? run.results() : List.<TestRun.Result>of()) {
+            lines.add(test.passed() ? "✓ " + test.name() : "✗ " + test.name() + ": " + test.message());
             test.printed().lines().forEach(line -> lines.add("    " + line));
         }
         run.trouble().ifPresent(lines::add);
@@ -47,29 +43,25 @@ final class RoundText {
     }
 
     static List<String> offer(Offer offer) {
-        var lines = new ArrayList<>(List.of(offer.proposal().title(), "", offer.proposal().says()));
+        var lines = new ArrayList<>(
+                List.of(offer.proposal().title(), "", offer.proposal().says()));
         int number = 1;
         for (Changes.File file : offer.changes(offer.made().files()).files()) {
             lines.addAll(List.of("", file.name()));
             for (CodeDiff.Row row : file.diff().rows()) {
-                lines.add(
-                        row.kind().equals("gap")
-                                ? "    …"
-                                : "%3d %s %s".formatted(number++, row.sign(), row.text()));
+                lines.add(row.kind().equals("gap") ? "    …" : "%3d %s %s".formatted(number++, row.sign(), row.text()));
             }
         }
         lines.add("");
-        lines.add(
-                (offer.fits(offer.made().files())
-                                ? "Next: apply"
-                                : "It doesn't fit your code. Next: copy it by hand and run apply --by-hand")
-                        + ", discard, or another. If it's wrong, add --line N to show where.");
+        lines.add((offer.fits(offer.made().files())
+                        ? "Next: apply"
+                        : "It doesn't fit your code. Next: copy it by hand and run apply --by-hand")
+                + ", discard, or another. If it's wrong, add --line N to show where.");
         return lines;
     }
 
     static List<String> questions(Assisted exercise) {
-        var lines =
-                new ArrayList<>(List.of("Your code is final. Read it, and say what it returns."));
+        var lines = new ArrayList<>(List.of("Your code is final. Read it, and say what it returns."));
         for (Assisted.Question question : exercise.about().questions()) {
             lines.addAll(
                     List.of("", question.ask(), question.code().text().indent(4).stripTrailing()));
@@ -83,8 +75,7 @@ final class RoundText {
         var lines = new ArrayList<>(List.of(String.join(" ", view.headline())));
         for (Decision each : debrief.decisions()) {
             lines.add("");
-            lines.add(
-                    "%s %s: you %s".formatted(Words.clock(each.at()), each.title(), each.words()));
+            lines.add("%s %s: you %s".formatted(Words.clock(each.at()), each.title(), each.words()));
             lines.add("    " + each.why());
         }
         for (Debrief.Replayed change : debrief.changes()) {
@@ -98,20 +89,15 @@ final class RoundText {
         lines.add("");
         lines.add("For the reference solution, open this round under Practice, Reviews and AI.");
         debrief.repairedAfter()
-                .map(time ->
-                        "After the debrief, you got every test to pass in "
-                                + Words.clock(time)
-                                + ".")
-                .ifPresentOrElse(
-                        text -> lines.addAll(List.of("", text)),
-                        () -> {
-                            if (!debrief.failures().isEmpty()) {
-                                lines.addAll(
-                                        List.of(
-                                                "",
-                                                "Take five minutes to repair what's left. From now on, test runs the hidden tests, too."));
-                            }
-                        });
+                .map(time -> "After the debrief, you got every test to pass in " + Words.clock(time) + ".")
+                .ifPresentOrElse(text -> lines.addAll(List.of("", text)), () -> {
+                    if (!debrief.failures().isEmpty()) {
+                        lines.addAll(
+                                List.of(
+                                        "",
+                                        "Take five minutes to repair what's left. From now on, test runs the hidden tests, too."));
+                    }
+                });
         return lines;
     }
 }

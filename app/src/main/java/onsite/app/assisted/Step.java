@@ -17,12 +17,7 @@ import onsite.exercise.Identified;
 /// @param stage after it, from 1
 /// @param files the candidate's, after it. The log only has what changed
 public record Step(
-        int number,
-        Event event,
-        Map<String, String> fields,
-        Instant at,
-        int stage,
-        SortedMap<String, String> files) {
+        int number, Event event, Map<String, String> fields, Instant at, int stage, SortedMap<String, String> files) {
     static final String TYPE = "step";
     private static final String FILE = "file:";
     private static final Pattern CHANGE = Pattern.compile("(?s)(\\d{1,9}),(\\d{1,9}),(.*)");
@@ -66,9 +61,7 @@ public record Step(
     /// between them. Empty text for a deleted file.
     static Map<String, String> changes(Map<String, String> before, Map<String, String> after) {
         var fields = new HashMap<String, String>();
-        before.keySet().stream()
-                .filter(name -> !after.containsKey(name))
-                .forEach(name -> fields.put(FILE + name, ""));
+        before.keySet().stream().filter(name -> !after.containsKey(name)).forEach(name -> fields.put(FILE + name, ""));
         after.forEach((name, text) -> {
             if (!text.equals(before.get(name))) {
                 fields.put(FILE + name, change(before.getOrDefault(name, ""), text));
@@ -84,8 +77,7 @@ public record Step(
             start++;
         }
         int end = 0;
-        while (end < most - start
-                && same(old.charAt(old.length() - 1 - end), text.charAt(text.length() - 1 - end))) {
+        while (end < most - start && same(old.charAt(old.length() - 1 - end), text.charAt(text.length() - 1 - end))) {
             end++;
         }
         return start + "," + end + "," + text.substring(start, text.length() - end);
@@ -97,8 +89,7 @@ public record Step(
     }
 
     /// The files after the [#changes] among the fields.
-    static SortedMap<String, String> changed(
-            SortedMap<String, String> before, Map<String, String> fields) {
+    static SortedMap<String, String> changed(SortedMap<String, String> before, Map<String, String> fields) {
         var after = new TreeMap<>(before);
         fields.forEach((field, value) -> {
             if (field.startsWith(FILE)) {

@@ -21,8 +21,7 @@ import onsite.exercise.Slug;
 /// What is in the catalog, for authors: how many problems there are of each category and
 /// difficulty, which of them cover the guide's algorithms, and which are on well-known lists.
 public final class CatalogTable {
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             # The catalog
 
             Made from `content/problems`, `content/guide-coverage.yaml` and `content/lists.yaml`.
@@ -48,10 +47,12 @@ public final class CatalogTable {
     }
 
     private void lists(StringBuilder text) {
-        text.append(
-                "\n## Well-known lists\n\n| list | problems | in the catalog |\n|---|--:|--:|\n");
+        text.append("\n## Well-known lists\n\n| list | problems | in the catalog |\n|---|--:|--:|\n");
         for (KnownList list : lists) {
-            text.append("| ").append(list.name()).append(" | ").append(list.problems().size());
+            text.append("| ")
+                    .append(list.name())
+                    .append(" | ")
+                    .append(list.problems().size());
             text.append(" | ").append(count(list::has)).append(" |\n");
         }
         text.append("\n| LeetCode | problem |");
@@ -74,19 +75,17 @@ public final class CatalogTable {
     private String named(int number) {
         String alias = "LeetCode " + number;
         Optional<String> there = first(problem -> problem.aliases().contains(alias));
-        String name =
-                lists.stream()
-                        .flatMap(list -> list.missing().stream())
-                        .filter(missing -> missing.startsWith(number + " "))
-                        .map(missing -> missing.substring(missing.indexOf(' ') + 1))
-                        .findFirst()
-                        .orElse("?");
-        return there.orElseGet(() ->
-                "not yet: "
-                        + name
-                        + first(problem -> problem.similarTo().contains(alias))
-                                .map(close -> " (similar: " + close + ")")
-                                .orElse(""));
+        String name = lists.stream()
+                .flatMap(list -> list.missing().stream())
+                .filter(missing -> missing.startsWith(number + " "))
+                .map(missing -> missing.substring(missing.indexOf(' ') + 1))
+                .findFirst()
+                .orElse("?");
+        return there.orElseGet(() -> "not yet: "
+                + name
+                + first(problem -> problem.similarTo().contains(alias))
+                        .map(close -> " (similar: " + close + ")")
+                        .orElse(""));
     }
 
     private Optional<String> first(Predicate<Problem> wanted) {
@@ -108,20 +107,17 @@ public final class CatalogTable {
     }
 
     private static void solutions(StringBuilder text, Problem problem) {
-        List<PackagedSubmission> accepted =
-                PackagedSubmission.list(problem.directory()).stream()
-                        .filter(PackagedSubmission::solvesEverything)
-                        .toList();
+        List<PackagedSubmission> accepted = PackagedSubmission.list(problem.directory()).stream()
+                .filter(PackagedSubmission::solvesEverything)
+                .toList();
         text.append("| `").append(problem.slug()).append("` |");
         for (Language language : Language.values()) {
             text.append(' ')
-                    .append(
-                            accepted.stream()
-                                    .filter(submission -> submission.language() == language)
-                                    .map(submission ->
-                                            String.valueOf(submission.file().getFileName()))
-                                    .sorted()
-                                    .collect(Collectors.joining(", ")))
+                    .append(accepted.stream()
+                            .filter(submission -> submission.language() == language)
+                            .map(submission -> String.valueOf(submission.file().getFileName()))
+                            .sorted()
+                            .collect(Collectors.joining(", ")))
                     .append(" |");
         }
         text.append('\n');
@@ -146,15 +142,13 @@ public final class CatalogTable {
                     .append(" |");
         }
         text.append(" 100 % | ")
-                .append(
-                        catalog.guide()
-                                .roadmap()
-                                .map(Roadmap::targets)
-                                .map(targets ->
-                                        targets.percent().entrySet().stream()
-                                                .map(e -> e.getKey().id() + " " + e.getValue())
-                                                .collect(Collectors.joining(", ", "", " %")))
-                                .orElse(""))
+                .append(catalog.guide()
+                        .roadmap()
+                        .map(Roadmap::targets)
+                        .map(targets -> targets.percent().entrySet().stream()
+                                .map(e -> e.getKey().id() + " " + e.getValue())
+                                .collect(Collectors.joining(", ", "", " %")))
+                        .orElse(""))
                 .append(" |\n");
     }
 
@@ -181,30 +175,30 @@ public final class CatalogTable {
         return catalog.guide()
                 .roadmap()
                 .map(Roadmap::targets)
-                .map(targets ->
-                        categories.stream()
-                                .mapToInt(c -> targets.problems().getOrDefault(c, 0))
-                                .sum())
+                .map(targets -> categories.stream()
+                        .mapToInt(c -> targets.problems().getOrDefault(c, 0))
+                        .sum())
                 .orElse(0);
     }
 
     private void coverage(StringBuilder text, Coverage coverage) {
         text.append("\n## The guide's algorithms\n");
-        for (String chapter :
-                coverage.sections().stream().map(Coverage.Section::chapter).distinct().toList()) {
+        for (String chapter : coverage.sections().stream()
+                .map(Coverage.Section::chapter)
+                .distinct()
+                .toList()) {
             text.append("\n### ").append(chapter).append('\n');
             text.append("\n| part | algorithm, pattern or example | problems |\n|---|---|---|\n");
             coverage.sections().stream()
                     .filter(section -> section.chapter().equals(chapter))
                     .flatMap(CatalogTable::rows)
-                    .forEach(row ->
-                            text.append("| ")
-                                    .append(row.part)
-                                    .append(" | ")
-                                    .append(row.item.name())
-                                    .append(" | ")
-                                    .append(problems(row.item))
-                                    .append(" |\n"));
+                    .forEach(row -> text.append("| ")
+                            .append(row.part)
+                            .append(" | ")
+                            .append(row.item.name())
+                            .append(" | ")
+                            .append(problems(row.item))
+                            .append(" |\n"));
         }
     }
 

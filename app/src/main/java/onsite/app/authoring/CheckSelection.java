@@ -52,18 +52,16 @@ final class CheckSelection {
                 checks.addAll(named(name));
             }
         }
-        return Stream.concat(
-                        folders.stream().map(problems::of), checks.stream().map(CheckTarget::of))
+        return Stream.concat(folders.stream().map(problems::of), checks.stream().map(CheckTarget::of))
                 .toList();
     }
 
     private List<ExerciseCheck> others() {
         if (others == null) {
             Content content = Content.read(surroundings.content());
-            others =
-                    surroundings.features().stream()
-                            .flatMap(feature -> feature.checks(content, shared).stream())
-                            .toList();
+            others = surroundings.features().stream()
+                    .flatMap(feature -> feature.checks(content, shared).stream())
+                    .toList();
         }
         return others;
     }
@@ -72,10 +70,9 @@ final class CheckSelection {
         return Files.exists(folder.resolve("problem.yaml"))
                 ? Optional.empty()
                 : others().stream()
-                        .filter(check ->
-                                check.inputs()
-                                        .filter(it -> isSame(it.folder(), folder))
-                                        .isPresent())
+                        .filter(check -> check.inputs()
+                                .filter(it -> isSame(it.folder(), folder))
+                                .isPresent())
                         .findFirst();
     }
 
@@ -89,10 +86,9 @@ final class CheckSelection {
 
     /// `squash:` names every exercise of its type, and the check of the files beside them.
     private List<ExerciseCheck> named(String name) {
-        List<ExerciseCheck> type =
-                others().stream()
-                        .filter(each -> name.endsWith(":") && (each.name() + ":").startsWith(name))
-                        .toList();
+        List<ExerciseCheck> type = others().stream()
+                .filter(each -> name.endsWith(":") && (each.name() + ":").startsWith(name))
+                .toList();
         return type.isEmpty() ? List.of(other(name)) : type;
     }
 
@@ -122,8 +118,6 @@ final class CheckSelection {
             return Optional.of(inCatalog);
         }
         Path folder = Path.of(name);
-        return Files.isDirectory(folder)
-                ? Optional.of(folder.toAbsolutePath().normalize())
-                : Optional.empty();
+        return Files.isDirectory(folder) ? Optional.of(folder.toAbsolutePath().normalize()) : Optional.empty();
     }
 }

@@ -29,20 +29,16 @@ record CheckTarget(
     }
 
     static CheckTarget of(ExerciseCheck check) {
-        Run run =
-                (depth, progress) -> {
-                    progress.accept(check.name());
-                    return Checked.of(check.run().check(depth));
-                };
+        Run run = (depth, progress) -> {
+            progress.accept(check.name());
+            return Checked.of(check.run().check(depth));
+        };
         return new CheckTarget(
                 check.name(),
                 check.inputs().map(_ -> ExerciseId.of(check.name())),
                 check.inputs(),
                 check.chosen(),
-                progress ->
-                        check.inputs().isPresent()
-                                ? Checked.read()
-                                : run.check(CheckDepth.PROOF, progress),
+                progress -> check.inputs().isPresent() ? Checked.read() : run.check(CheckDepth.PROOF, progress),
                 run);
     }
 

@@ -32,8 +32,7 @@ record Checked(
     }
 
     static Checked of(PackageReport report) {
-        return new Checked(
-                report.faults(), report.warnings(), facts(report), report.mutants(), true);
+        return new Checked(report.faults(), report.warnings(), facts(report), report.mutants(), true);
     }
 
     static Checked of(Found found) {
@@ -59,24 +58,21 @@ record Checked(
     private static List<String> facts(PackageReport report) {
         var facts = new ArrayList<String>();
         if (!report.costs().isEmpty()) {
-            facts.add(
-                    report.tests()
-                            + " tests; the slowest takes "
-                            + report.costs().stream()
-                                    .map(cost -> cost.language().label() + " " + cost)
-                                    .collect(Collectors.joining(", ")));
+            facts.add(report.tests()
+                    + " tests; the slowest takes "
+                    + report.costs().stream()
+                            .map(cost -> cost.language().label() + " " + cost)
+                            .collect(Collectors.joining(", ")));
         }
         report.mutants()
-                .ifPresent(mutants ->
-                        facts.add(
-                                String.format(
-                                        Locale.ROOT,
-                                        "%d mutants in %.1f s: %d killed, %d declared equivalent, %d survive",
-                                        mutants.made(),
-                                        mutants.elapsed().toMillis() / 1e3,
-                                        mutants.killed(),
-                                        mutants.declared(),
-                                        mutants.survivors().size())));
+                .ifPresent(mutants -> facts.add(String.format(
+                        Locale.ROOT,
+                        "%d mutants in %.1f s: %d killed, %d declared equivalent, %d survive",
+                        mutants.made(),
+                        mutants.elapsed().toMillis() / 1e3,
+                        mutants.killed(),
+                        mutants.declared(),
+                        mutants.survivors().size())));
         return facts;
     }
 }

@@ -82,20 +82,18 @@ public final class ContentCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (unproved && (pagesOnly || solutionsOnly || again)) {
-            throw new BadInput(
-                    "--unproved runs nothing, so it can't go with --pages, --solutions or --again.");
+            throw new BadInput("--unproved runs nothing, so it can't go with --pages, --solutions or --again.");
         }
         try (SharedWorkshop shared = surroundings.workshop()) {
-            List<CheckTarget> targets =
-                    new CheckSelection(surroundings, shared, !noMutants).of(named);
+            List<CheckTarget> targets = new CheckSelection(surroundings, shared, !noMutants).of(named);
             if (unproved) {
                 return listUnproved(targets, proofs(shared));
             }
             List<Job> jobs = jobs(targets, shared);
-            List<ExerciseId> exercises =
-                    targets.stream().flatMap(target -> target.exercise().stream()).toList();
-            Map<ExerciseId, String> badPages =
-                    exercises.isEmpty() ? Map.of() : pages.mistakes(exercises);
+            List<ExerciseId> exercises = targets.stream()
+                    .flatMap(target -> target.exercise().stream())
+                    .toList();
+            Map<ExerciseId, String> badPages = exercises.isEmpty() ? Map.of() : pages.mistakes(exercises);
             int badFiles = named.isEmpty() ? showGuide() : 0;
             int failed = runAll(jobs, badPages);
             println((jobs.size() - failed) + " passed, " + (failed + badFiles) + " failed");
@@ -105,33 +103,30 @@ public final class ContentCheckCommand implements Callable<Integer> {
 
     private ProofCache proofs(SharedWorkshop shared) {
         return new ProofCache(
-                surroundings.home().cache().resolve("proofs"),
-                shared.environment(),
-                surroundings.clock());
+                surroundings.home().cache().resolve("proofs"), shared.environment(), surroundings.clock());
     }
 
     private int listUnproved(List<CheckTarget> targets, ProofCache proofs) {
-        List<String> names =
-                targets.stream()
-                        .filter(target ->
-                                target.inputs()
-                                        .flatMap(proofs::key)
-                                        .flatMap(proofs::find)
-                                        .isEmpty())
-                        .map(CheckTarget::name)
-                        .toList();
+        List<String> names = targets.stream()
+                .filter(target -> target.inputs()
+                        .flatMap(proofs::key)
+                        .flatMap(proofs::find)
+                        .isEmpty())
+                .map(CheckTarget::name)
+                .toList();
         names.forEach(this::println);
         surroundings
                 .terminal()
                 .err()
-                .println(
-                        (targets.size() - names.size()) + " proved, " + names.size() + " unproved");
+                .println((targets.size() - names.size()) + " proved, " + names.size() + " unproved");
         return names.isEmpty() ? Exit.DONE : Exit.NOT_ACCEPTED;
     }
 
     private List<Job> jobs(List<CheckTarget> targets, SharedWorkshop shared) {
         if (pagesOnly || targets.isEmpty()) {
-            return targets.stream().map(target -> new Job(target, target.read())).toList();
+            return targets.stream()
+                    .map(target -> new Job(target, target.read()))
+                    .toList();
         }
         ProofCache proofs = proofs(shared);
         return targets.stream().map(target -> job(target, proofs)).toList();
@@ -141,45 +136,38 @@ public final class ContentCheckCommand implements Callable<Integer> {
         Optional<String> key = target.inputs().flatMap(proofs::key);
         Optional<Checked> remembered = again ? Optional.empty() : key.flatMap(proofs::find);
         if (remembered.isPresent()) {
-            return new Job(
-                    target,
-                    progress -> {
-                        Checked read = target.read().check(progress);
-                        return read.hasPassed() ? remembered.get() : read;
-                    });
+            return new Job(target, progress -> {
+                Checked read = target.read().check(progress);
+                return read.hasPassed() ? remembered.get() : read;
+            });
         }
         target.chosen().run();
         CheckDepth depth = solutionsOnly ? CheckDepth.SOLUTIONS : CheckDepth.PROOF;
         boolean lacksMutants = noMutants && target.isProblem();
-        return new Job(
-                target,
-                progress -> {
-                    Checked checked = target.run().check(depth, progress);
-                    if (!checked.hasPassed()) {
-                        key.ifPresent(proofs::forget);
-                    } else if (depth == CheckDepth.PROOF && !lacksMutants && checked.isDecided()) {
-                        // The author may have saved a file while it ran.
-                        key.filter(_ -> key.equals(target.inputs().flatMap(proofs::key)))
-                                .ifPresent(same -> proofs.remember(same, checked));
-                    }
-                    return checked;
-                });
+        return new Job(target, progress -> {
+            Checked checked = target.run().check(depth, progress);
+            if (!checked.hasPassed()) {
+                key.ifPresent(proofs::forget);
+            } else if (depth == CheckDepth.PROOF && !lacksMutants && checked.isDecided()) {
+                // The author may have saved a file while it ran.
+                key.filter(_ -> key.equals(target.inputs().flatMap(proofs::key)))
+                        .ifPresent(same -> proofs.remember(same, checked));
+            }
+            return checked;
+        });
     }
 
     /// Checks on all cores, and shows the results in order.
     ///
     /// @return how many failed
-    private int runAll(List<Job> jobs, Map<ExerciseId, String> badPages)
-            throws InterruptedException {
+    private int runAll(List<Job> jobs, Map<ExerciseId, String> badPages) throws InterruptedException {
         int failed = 0;
         var mutants = new ArrayList<MutationReport>();
         try (var progress = new ProgressLine(surroundings.terminal());
-                var checkers =
-                        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            List<Future<Checked>> results =
-                    jobs.stream()
-                            .map(job -> checkers.submit(() -> job.work().check(progress::detail)))
-                            .toList();
+                var checkers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+            List<Future<Checked>> results = jobs.stream()
+                    .map(job -> checkers.submit(() -> job.work().check(progress::detail)))
+                    .toList();
             for (int i = 0; i < jobs.size(); i++) {
                 CheckTarget target = jobs.get(i).target();
                 Checked checked =
@@ -216,18 +204,11 @@ public final class ContentCheckCommand implements Callable<Integer> {
     /// @return in how many files
     private int showGuide() {
         Catalog catalog = surroundings.catalog();
-        Map<Path, List<String>> wrong =
-                Stream.concat(
-                                catalog.guideDiagnostics().stream(),
-                                ProblemLinks.mistakes(catalog).stream())
-                        .collect(
-                                Collectors.groupingBy(
-                                        Diagnostic::file,
-                                        TreeMap::new,
-                                        Collectors.mapping(
-                                                Diagnostic::toString, Collectors.toList())));
-        wrong.forEach((file, mistakes) ->
-                show(String.valueOf(file.getFileName()), Checked.broken(mistakes)));
+        Map<Path, List<String>> wrong = Stream.concat(
+                        catalog.guideDiagnostics().stream(), ProblemLinks.mistakes(catalog).stream())
+                .collect(Collectors.groupingBy(
+                        Diagnostic::file, TreeMap::new, Collectors.mapping(Diagnostic::toString, Collectors.toList())));
+        wrong.forEach((file, mistakes) -> show(String.valueOf(file.getFileName()), Checked.broken(mistakes)));
         return wrong.size();
     }
 
@@ -235,11 +216,8 @@ public final class ContentCheckCommand implements Callable<Integer> {
         var terminal = surroundings.terminal();
         var paint = terminal.paint();
         println((checked.hasPassed() ? paint.good("✓") : paint.bad("✗")) + " " + name);
-        checked.complaints().stream()
-                .flatMap(String::lines)
-                .forEach(line -> println("    " + line));
-        checked.warnings()
-                .forEach(warning -> println("    " + paint.warning("warning:") + " " + warning));
+        checked.complaints().stream().flatMap(String::lines).forEach(line -> println("    " + line));
+        checked.warnings().forEach(warning -> println("    " + paint.warning("warning:") + " " + warning));
         checked.facts().forEach(fact -> println("    " + fact));
         if (undeclared) {
             checked.mutants().stream()

@@ -49,8 +49,7 @@ record ProblemChecks(Surroundings surroundings, SharedWorkshop shared, boolean m
                 Optional.of(new ExerciseCheck.Inputs(folder, ProblemChecks.class)),
                 () -> {},
                 _ -> read(folder, _ -> Checked.read()),
-                (depth, progress) ->
-                        read(folder, problem -> judge(problem, depth, steps(name, progress))));
+                (depth, progress) -> read(folder, problem -> judge(problem, depth, steps(name, progress))));
     }
 
     private static PackageCheck.Listener steps(String name, Consumer<String> progress) {
@@ -58,8 +57,7 @@ record ProblemChecks(Surroundings surroundings, SharedWorkshop shared, boolean m
     }
 
     private Optional<ExerciseId> inCatalog(Path folder, String name) {
-        return surroundings.content().resolve("problems").resolve(name).equals(folder)
-                        && Slug.isSlug(name)
+        return surroundings.content().resolve("problems").resolve(name).equals(folder) && Slug.isSlug(name)
                 ? Optional.of(ExerciseId.problem(new Slug(name)))
                 : Optional.empty();
     }
@@ -87,12 +85,10 @@ record ProblemChecks(Surroundings surroundings, SharedWorkshop shared, boolean m
                 });
     }
 
-    private Checked kattis(Path folder, PackageCheck.Listener listener)
-            throws InterruptedException {
+    private Checked kattis(Path folder, PackageCheck.Listener listener) throws InterruptedException {
         try {
             KattisReport report =
-                    new KattisPackages(shared.workshop())
-                            .check(KattisPackage.read(folder), listener::step);
+                    new KattisPackages(shared.workshop()).check(KattisPackage.read(folder), listener::step);
             report.notes().forEach(note -> surroundings.terminal().err().println("note: " + note));
             return Checked.broken(report.faults());
         } catch (IOException e) {

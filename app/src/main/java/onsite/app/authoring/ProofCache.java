@@ -39,15 +39,14 @@ final class ProofCache {
     ProofCache(Path folder, Environment environment, Clock clock) {
         this.folder = folder;
         this.clock = clock;
-        this.machine =
-                List.of(
-                                environment.sandbox(),
-                                environment.toolchains().stream()
-                                        .map(each -> each.language() + " " + each.version())
-                                        .toList(),
-                                CpuLimits.processor(),
-                                libraries())
-                        .toString();
+        this.machine = List.of(
+                        environment.sandbox(),
+                        environment.toolchains().stream()
+                                .map(each -> each.language() + " " + each.version())
+                                .toList(),
+                        CpuLimits.processor(),
+                        libraries())
+                .toString();
     }
 
     /// The names of their jars contain their versions.
@@ -61,13 +60,12 @@ final class ProofCache {
     /// Empty if a file can't be read; the check will say which.
     synchronized Optional<String> key(Inputs inputs) {
         try {
-            return Optional.of(
-                    new Fingerprint()
-                            .add(machine)
-                            .add(code.fingerprint(inputs.prover()))
-                            .add(String.valueOf(inputs.folder().getFileName()))
-                            .add(Fingerprint.files(inputs.folder()))
-                            .hex());
+            return Optional.of(new Fingerprint()
+                    .add(machine)
+                    .add(code.fingerprint(inputs.prover()))
+                    .add(String.valueOf(inputs.folder().getFileName()))
+                    .add(Fingerprint.files(inputs.folder()))
+                    .hex());
         } catch (IOException | UncheckedIOException _) {
             return Optional.empty();
         }

@@ -30,11 +30,7 @@ import onsite.app.practice.ExerciseCheck;
 final class ProverCode {
     /// The classes in `app` that decide whether any proof has passed.
     private static final List<Class<?>> DECIDING =
-            List.of(
-                    ContentCheckCommand.class,
-                    CheckTarget.class,
-                    Checked.class,
-                    ExerciseCheck.class);
+            List.of(ContentCheckCommand.class, CheckTarget.class, Checked.class, ExerciseCheck.class);
 
     /// @param uses the jars or folders of other modules
     private record Module(String fingerprint, Set<Path> uses) {}
@@ -123,24 +119,20 @@ final class ProverCode {
     }
 
     private Path location(String internalName) {
-        return moduleOfPackage.computeIfAbsent(
-                internalName.substring(0, internalName.lastIndexOf('/')),
-                _ -> {
-                    try {
-                        return location(
-                                Class.forName(
-                                        internalName.replace('/', '.'),
-                                        false,
-                                        ProverCode.class.getClassLoader()));
-                    } catch (ClassNotFoundException e) {
-                        throw new IllegalStateException(e);
-                    }
-                });
+        return moduleOfPackage.computeIfAbsent(internalName.substring(0, internalName.lastIndexOf('/')), _ -> {
+            try {
+                return location(
+                        Class.forName(internalName.replace('/', '.'), false, ProverCode.class.getClassLoader()));
+            } catch (ClassNotFoundException e) {
+                throw new IllegalStateException(e);
+            }
+        });
     }
 
     private static Path location(Class<?> type) {
         try {
-            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+            return Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }

@@ -7,8 +7,7 @@ import java.util.List;
 ///
 /// @see <a href="https://docs.ankiweb.net/importing/text-files.html">Anki's manual, Text Files</a>
 public final class AnkiCsv {
-    private static final String HEADER =
-            """
+    private static final String HEADER = """
             #separator:Comma
             #html:true
             #notetype:Onsite
@@ -22,14 +21,13 @@ public final class AnkiCsv {
     public static String write(List<AnkiNote> notes) {
         var csv = new StringBuilder(HEADER);
         for (AnkiNote note : notes) {
-            csv.append(
-                            String.join(
-                                    ",",
-                                    quoted(note.guid()),
-                                    quoted(note.deck()),
-                                    quoted(note.front()),
-                                    quoted(note.back()),
-                                    quoted(String.join(" ", note.tags()))))
+            csv.append(String.join(
+                            ",",
+                            quoted(note.guid()),
+                            quoted(note.deck()),
+                            quoted(note.front()),
+                            quoted(note.back()),
+                            quoted(String.join(" ", note.tags()))))
                     .append('\n');
         }
         return csv.toString();

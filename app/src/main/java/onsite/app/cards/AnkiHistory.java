@@ -40,31 +40,22 @@ record AnkiHistory(Map<String, List<Review>> cards, ZoneId zone) {
         Map<String, DoneLog.Added> latest = new HashMap<>();
         log.after(
                 0,
-                added ->
-                        latest.merge(
-                                added.cause(),
-                                added,
-                                (old, next) -> old.at().isAfter(next.at()) ? old : next));
+                added -> latest.merge(
+                        added.cause(), added, (old, next) -> old.at().isAfter(next.at()) ? old : next));
         Map<String, List<Review>> cards = new HashMap<>();
         latest.values().stream()
                 .flatMap(added -> added.done().stream())
-                .filter(done -> done.exercise().is(ExerciseId.CARD) && done.rating().isPresent())
+                .filter(done ->
+                        done.exercise().is(ExerciseId.CARD) && done.rating().isPresent())
                 .sorted(Comparator.comparing(Done::at))
                 .forEach(done -> {
                     List<Review> reviews =
-                            cards.computeIfAbsent(
-                                    done.exercise().slug().text(), _ -> new ArrayList<>());
-                    Optional<Memory> before =
-                            reviews.isEmpty()
-                                    ? Optional.empty()
-                                    : Optional.of(reviews.getLast().after());
+                            cards.computeIfAbsent(done.exercise().slug().text(), _ -> new ArrayList<>());
+                    Optional<Memory> before = reviews.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(reviews.getLast().after());
                     Rating rating = done.rating().orElseThrow();
-                    reviews.add(
-                            new Review(
-                                    done,
-                                    rating,
-                                    before,
-                                    scheduler.review(before, rating, done.at())));
+                    reviews.add(new Review(done, rating, before, scheduler.review(before, rating, done.at())));
                 });
         return new AnkiHistory(cards, zone);
     }
@@ -116,11 +107,14 @@ record AnkiHistory(Map<String, List<Review>> cards, ZoneId zone) {
                                 StudyDay.of(memory.lastReview(), zone)
                                         .plusDays(memory.interval().toDays()))
                         : memory.due().getEpochSecond(),
-                memory.phase() == Phase.LEARNING ? 0 : Math.max(1, memory.interval().toDays()),
+                memory.phase() == Phase.LEARNING
+                        ? 0
+                        : Math.max(1, memory.interval().toDays()),
                 FACTOR,
                 reviews.size(),
                 reviews.stream()
-                        .filter(each -> each.phase() == Phase.REVIEW && !each.rating().recalled())
+                        .filter(each ->
+                                each.phase() == Phase.REVIEW && !each.rating().recalled())
                         .count(),
                 inDays ? 0 : 1,
                 String.format(

@@ -16,11 +16,13 @@ import org.commonmark.renderer.html.HtmlRenderer;
 /// Writes cards as notes.
 public final class AnkiNotes {
     private static final Pattern NOTE_CHARACTERS = Pattern.compile("[<>&\"]");
-    private static final List<TablesExtension> TABLES =
-            List.of((TablesExtension) TablesExtension.create());
+    private static final List<TablesExtension> TABLES = List.of((TablesExtension) TablesExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
-    private static final HtmlRenderer RENDERER =
-            HtmlRenderer.builder().extensions(TABLES).escapeHtml(true).sanitizeUrls(true).build();
+    private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
+            .extensions(TABLES)
+            .escapeHtml(true)
+            .sanitizeUrls(true)
+            .build();
 
     private AnkiNotes() {}
 
@@ -29,13 +31,12 @@ public final class AnkiNotes {
         var notes = new ArrayList<AnkiNote>();
         for (Deck deck : decks) {
             for (Card card : deck.cards()) {
-                notes.add(
-                        new AnkiNote(
-                                card.id().text(),
-                                "Onsite::" + deck.name().replace("::", ":"),
-                                front(card),
-                                back(card),
-                                card.topics()));
+                notes.add(new AnkiNote(
+                        card.id().text(),
+                        "Onsite::" + deck.name().replace("::", ":"),
+                        front(card),
+                        back(card),
+                        card.topics()));
             }
         }
         return notes;
@@ -53,9 +54,7 @@ public final class AnkiNotes {
         String answer = html(card.answer());
         return card.code()
                 .map(code ->
-                        code.side() == Side.QUESTION
-                                ? output(code) + answer
-                                : answer + source(code) + output(code))
+                        code.side() == Side.QUESTION ? output(code) + answer : answer + source(code) + output(code))
                 .orElse(answer);
     }
 
@@ -71,14 +70,13 @@ public final class AnkiNotes {
     private static String escaped(String text) {
         return NOTE_CHARACTERS
                 .matcher(text)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(
-                                switch (found.group()) {
-                                    case "<" -> "&lt;";
-                                    case ">" -> "&gt;";
-                                    case "\"" -> "&quot;";
-                                    default -> "&amp;";
-                                }));
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        switch (found.group()) {
+                            case "<" -> "&lt;";
+                            case ">" -> "&gt;";
+                            case "\"" -> "&quot;";
+                            default -> "&amp;";
+                        }));
     }
 
     private static String html(String markdown) {

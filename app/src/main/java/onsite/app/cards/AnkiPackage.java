@@ -35,13 +35,11 @@ public final class AnkiPackage {
 
     /// @param notes each with a guid and a deck
     /// @param at the time of the export, from which ids follow
-    static void write(OutputStream out, List<AnkiNote> notes, AnkiHistory history, Instant at)
-            throws IOException {
+    static void write(OutputStream out, List<AnkiNote> notes, AnkiHistory history, Instant at) throws IOException {
         Path file = Files.createTempFile("onsite-anki", ".anki2");
         try {
             // Jdbi closes the connection with the handle; SQLite has then written everything.
-            Jdbi.create("jdbc:sqlite:" + file)
-                    .useTransaction(handle -> fill(handle, notes, history, at));
+            Jdbi.create("jdbc:sqlite:" + file).useTransaction(handle -> fill(handle, notes, history, at));
             var zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
             zip.putNextEntry(entry("collection.anki2", at));
             try (InputStream in = Files.newInputStream(file)) {
@@ -63,8 +61,7 @@ public final class AnkiPackage {
         return entry;
     }
 
-    private static void fill(Handle handle, List<AnkiNote> notes, AnkiHistory history, Instant at)
-            throws IOException {
+    private static void fill(Handle handle, List<AnkiNote> notes, AnkiHistory history, Instant at) throws IOException {
         handle.createScript(resource("collection.sql")).execute();
         Map<String, Long> decks = new LinkedHashMap<>();
         for (AnkiNote note : notes) {
@@ -84,9 +81,8 @@ public final class AnkiPackage {
 
     private static void collection(Handle handle, Map<String, Long> decks, Instant at) {
         long second = at.getEpochSecond();
-        handle.createUpdate(
-                        "insert into col values (1, :second, :milli, :milli, :schema, 0, 0, 0,"
-                                + " :conf, :models, :decks, :dconf, '{}')")
+        handle.createUpdate("insert into col values (1, :second, :milli, :milli, :schema, 0, 0, 0,"
+                        + " :conf, :models, :decks, :dconf, '{}')")
                 .bind("second", second)
                 .bind("milli", at.toEpochMilli())
                 .bind("schema", SCHEMA)
@@ -111,20 +107,19 @@ public final class AnkiPackage {
     }
 
     private static ObjectNode deck(String name, long id, long second) {
-        ObjectNode deck =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("id", id)
-                        .put("name", name)
-                        .put("mod", second)
-                        .put("usn", -1)
-                        .put("desc", "")
-                        .put("dyn", 0)
-                        .put("conf", 1)
-                        .put("collapsed", false)
-                        .put("browserCollapsed", false)
-                        .put("extendNew", 10)
-                        .put("extendRev", 50);
+        ObjectNode deck = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", id)
+                .put("name", name)
+                .put("mod", second)
+                .put("usn", -1)
+                .put("desc", "")
+                .put("dyn", 0)
+                .put("conf", 1)
+                .put("collapsed", false)
+                .put("browserCollapsed", false)
+                .put("extendNew", 10)
+                .put("extendRev", 50);
         for (String today : List.of("newToday", "revToday", "lrnToday", "timeToday")) {
             deck.putArray(today).add(0).add(0);
         }
@@ -132,16 +127,13 @@ public final class AnkiPackage {
     }
 
     private static void note(Handle handle, AnkiNote note, long id, Instant at) {
-        handle.createUpdate(
-                        "insert into notes values (:id, :guid, :type, :second, -1, :tags, :fields,"
-                                + " :sort, :sum, 0, '')")
+        handle.createUpdate("insert into notes values (:id, :guid, :type, :second, -1, :tags, :fields,"
+                        + " :sort, :sum, 0, '')")
                 .bind("id", id)
                 .bind("guid", note.guid())
                 .bind("type", NOTE_TYPE)
                 .bind("second", at.getEpochSecond())
-                .bind(
-                        "tags",
-                        note.tags().isEmpty() ? "" : " " + String.join(" ", note.tags()) + " ")
+                .bind("tags", note.tags().isEmpty() ? "" : " " + String.join(" ", note.tags()) + " ")
                 .bind("fields", note.front() + FIELD_END + note.back())
                 .bind("sort", words(note.front()))
                 .bind("sum", checksum(words(note.front())))
@@ -149,9 +141,8 @@ public final class AnkiPackage {
     }
 
     private static void card(Handle handle, long note, long deck, int position, Instant at) {
-        handle.createUpdate(
-                        "insert into cards values (:note, :note, :deck, 0, :second, -1, 0, 0,"
-                                + " :position, 0, 0, 0, 0, 0, 0, 0, 0, '')")
+        handle.createUpdate("insert into cards values (:note, :note, :deck, 0, :second, -1, 0, 0,"
+                        + " :position, 0, 0, 0, 0, 0, 0, 0, 0, '')")
                 .bind("note", note)
                 .bind("deck", deck)
                 .bind("second", at.getEpochSecond())
@@ -166,9 +157,7 @@ public final class AnkiPackage {
     /// By which Anki finds notes that begin alike: 32 bits of SHA-1.
     private static long checksum(String words) {
         try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-1")
-                            .digest(words.getBytes(StandardCharsets.UTF_8));
+            byte[] hash = MessageDigest.getInstance("SHA-1").digest(words.getBytes(StandardCharsets.UTF_8));
             long sum = 0;
             for (int i = 0; i < 4; i++) {
                 sum = sum << 8 | (hash[i] & 0xff);

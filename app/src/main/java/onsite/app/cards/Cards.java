@@ -26,34 +26,20 @@ public final class Cards implements Feature {
 
     @Override
     public Shelf shelf(Content content, Journal journal) {
-        List<Exercise> cards =
-                content.decks().decks().values().stream()
-                        .flatMap(deck ->
-                                deck.cards().stream()
-                                        .map(card -> exercise(card, deck, card.topics())))
-                        .toList();
+        List<Exercise> cards = content.decks().decks().values().stream()
+                .flatMap(deck -> deck.cards().stream().map(card -> exercise(card, deck, card.topics())))
+                .toList();
         return new Shelf(
                         ExerciseId.CARD,
                         "Cards",
-                        () ->
-                                OwnDeck.of(journal)
-                                        .map(own ->
-                                                Stream.concat(
-                                                                own.cards().stream()
-                                                                        .map(card ->
-                                                                                exercise(
-                                                                                        card, own,
-                                                                                        List.of())),
-                                                                cards.stream())
-                                                        .toList())
-                                        .orElse(cards))
-                .listed(
-                        Listing.of(
-                                        "Cards",
-                                        80,
-                                        "/practice/card",
-                                        "What do you still remember from last week?")
-                                .linking(new Tab("Write a card", OwnCardPages.PATH)));
+                        () -> OwnDeck.of(journal)
+                                .map(own -> Stream.concat(
+                                                own.cards().stream().map(card -> exercise(card, own, List.of())),
+                                                cards.stream())
+                                        .toList())
+                                .orElse(cards))
+                .listed(Listing.of("Cards", 80, "/practice/card", "What do you still remember from last week?")
+                        .linking(new Tab("Write a card", OwnCardPages.PATH)));
     }
 
     @Override

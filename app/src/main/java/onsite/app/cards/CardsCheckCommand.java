@@ -41,12 +41,10 @@ public final class CardsCheckCommand implements Callable<Integer> {
         int wrong = 0;
         try (SharedWorkshop shared = surroundings.workshop();
                 var progress = new ProgressLine(surroundings.terminal());
-                var checkers =
-                        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+                var checkers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             var check = new CardCheck(shared.workshop());
             var checks = new ArrayList<Future<Optional<String>>>();
-            withCode.forEach(
-                    card -> checks.add(checkers.submit(() -> fault(check, card, progress))));
+            withCode.forEach(card -> checks.add(checkers.submit(() -> fault(check, card, progress))));
             for (int i = 0; i < withCode.size(); i++) {
                 Optional<String> fault = checks.get(i).get();
                 if (fault.isPresent()) {
@@ -59,8 +57,7 @@ public final class CardsCheckCommand implements Callable<Integer> {
             throw new IllegalStateException("a check failed", e);
         }
         out.println(
-                "%s cards, %s with code run, %s wrong"
-                        .formatted(decks.cards().size(), withCode.size(), wrong));
+                "%s cards, %s with code run, %s wrong".formatted(decks.cards().size(), withCode.size(), wrong));
         return wrong == 0 && decks.diagnostics().isEmpty() ? Exit.DONE : Exit.NOT_ACCEPTED;
     }
 

@@ -32,7 +32,8 @@ public final class CardsCommand implements Callable<Integer> {
 
     private final Surroundings surroundings;
 
-    @Mixin private Choice choice = new Choice();
+    @Mixin
+    private Choice choice = new Choice();
 
     @Option(names = "--json", description = "print one JSON list")
     private boolean json;
@@ -53,25 +54,22 @@ public final class CardsCommand implements Callable<Integer> {
             decks.cards().forEach(card -> topics.addAll(card.topics()));
             if (!topic.isEmpty() && !topics.contains(topic)) {
                 throw new BadInput(
-                        "No card has the topic '%s'. Use one of %s."
-                                .formatted(topic, String.join(", ", topics)));
+                        "No card has the topic '%s'. Use one of %s.".formatted(topic, String.join(", ", topics)));
             }
             if (!decks.diagnostics().isEmpty()) {
                 surroundings
                         .terminal()
                         .err()
-                        .println(
-                                "Some decks are missing because of mistakes in their files. To see the"
-                                        + " mistakes, run ./onsite cards check.");
+                        .println("Some decks are missing because of mistakes in their files. To see the"
+                                + " mistakes, run ./onsite cards check.");
             }
             Predicate<Card> chosen = card -> topic.isEmpty() || card.topics().contains(topic);
             return decks.decks().values().stream()
-                    .map(deck ->
-                            new Deck(
-                                    deck.id(),
-                                    deck.name(),
-                                    deck.rounds(),
-                                    deck.cards().stream().filter(chosen).toList()))
+                    .map(deck -> new Deck(
+                            deck.id(),
+                            deck.name(),
+                            deck.rounds(),
+                            deck.cards().stream().filter(chosen).toList()))
                     .filter(deck -> !deck.cards().isEmpty())
                     .toList();
         }
@@ -102,26 +100,22 @@ public final class CardsCommand implements Callable<Integer> {
 
     private void print(Card card) {
         var terminal = surroundings.terminal();
-        String start =
-                "  "
-                        + Text.padded(card.id().text(), ID_WIDTH)
-                        + " "
-                        + Text.padded(card.kind().id(), KIND_WIDTH)
-                        + " ";
+        String start = "  "
+                + Text.padded(card.id().text(), ID_WIDTH)
+                + " "
+                + Text.padded(card.kind().id(), KIND_WIDTH)
+                + " ";
         String question =
-                Text.cut(
-                        card.question().replaceAll("\\s+", " "),
-                        Math.max(10, Terminal.WIDTH - start.length()));
+                Text.cut(card.question().replaceAll("\\s+", " "), Math.max(10, Terminal.WIDTH - start.length()));
         terminal.out().println(start + terminal.paint().faint(question));
     }
 
     private static ObjectNode json(Slug deck, Card card) {
-        ObjectNode json =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("id", card.id().text())
-                        .put("deck", deck.text())
-                        .put("kind", card.kind().id());
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", card.id().text())
+                .put("deck", deck.text())
+                .put("kind", card.kind().id());
         ArrayNode topics = json.putArray("topics");
         card.topics().forEach(topics::add);
         json.put("question", card.question()).put("answer", card.answer());

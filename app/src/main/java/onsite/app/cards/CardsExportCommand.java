@@ -28,7 +28,8 @@ import picocli.CommandLine.Option;
 public final class CardsExportCommand implements Callable<Integer> {
     private final Surroundings surroundings;
 
-    @Mixin private CardsCommand.Choice choice = new CardsCommand.Choice();
+    @Mixin
+    private CardsCommand.Choice choice = new CardsCommand.Choice();
 
     @ArgGroup(multiplicity = "1")
     private Target target = new Target();
@@ -51,11 +52,7 @@ public final class CardsExportCommand implements Callable<Integer> {
         AnkiHistory history;
         try (Store store = Store.open(surroundings.home().database())) {
             notes = AnkiNotes.of(choice.of(surroundings, store.journal()));
-            history =
-                    AnkiHistory.of(
-                            store.journal().done(),
-                            new Scheduler(Schedule.DEFAULT),
-                            ZoneId.systemDefault());
+            history = AnkiHistory.of(store.journal().done(), new Scheduler(Schedule.DEFAULT), ZoneId.systemDefault());
         }
         Path csv = target.csv;
         Path apkg = target.apkg;
@@ -64,7 +61,8 @@ public final class CardsExportCommand implements Callable<Integer> {
         } else if (apkg != null) {
             write(
                     apkg,
-                    out -> AnkiPackage.write(out, notes, history, surroundings.clock().instant()));
+                    out -> AnkiPackage.write(
+                            out, notes, history, surroundings.clock().instant()));
         }
         surroundings
                 .terminal()

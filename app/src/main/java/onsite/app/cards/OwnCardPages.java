@@ -37,37 +37,26 @@ public final class OwnCardPages implements Routes {
     /// @param cards the newest first
     /// @param removed a card that can be brought back
     public record View(
-            String id,
-            Form form,
-            String seen,
-            List<Entry<OwnCard>> cards,
-            Optional<Entry<OwnCard>> removed) {}
+            String id, Form form, String seen, List<Entry<OwnCard>> cards, Optional<Entry<OwnCard>> removed) {}
 
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(
                 PATH,
-                context ->
-                        show(
-                                context,
-                                SubmissionId.next(house.now(), house.random()).text(),
-                                new Form(Map.of())));
+                context -> show(
+                        context, SubmissionId.next(house.now(), house.random()).text(), new Form(Map.of())));
         routes.get(PATH + ".apkg", this::export);
         routes.get(PATH + "/{id}", this::edit);
         routes.post(PATH + "/{id}", this::save);
-        routes.post(
-                PATH + "/{id}/remove",
-                context -> {
-                    String id = saved(context).id();
-                    cards(context).remove(id, house.now());
-                    context.redirect(PATH + "?removed=" + id, HttpStatus.SEE_OTHER);
-                });
-        routes.post(
-                PATH + "/{id}/restore",
-                context -> {
-                    cards(context).restore(saved(context).id(), house.now());
-                    context.redirect(PATH, HttpStatus.SEE_OTHER);
-                });
+        routes.post(PATH + "/{id}/remove", context -> {
+            String id = saved(context).id();
+            cards(context).remove(id, house.now());
+            context.redirect(PATH + "?removed=" + id, HttpStatus.SEE_OTHER);
+        });
+        routes.post(PATH + "/{id}/restore", context -> {
+            cards(context).restore(saved(context).id(), house.now());
+            context.redirect(PATH, HttpStatus.SEE_OTHER);
+        });
     }
 
     private Entries<OwnCard> cards(Context context) {
@@ -84,15 +73,14 @@ public final class OwnCardPages implements Routes {
 
     private void show(Context context, String id, Form form) {
         Entries<OwnCard> cards = cards(context);
-        var view =
-                new View(
-                        id,
-                        form,
-                        Forms.seen(cards.find(id).map(Entry::at)),
-                        cards.current().reversed(),
-                        Optional.ofNullable(context.queryParam("removed"))
-                                .flatMap(cards::find)
-                                .filter(Entry::removed));
+        var view = new View(
+                id,
+                form,
+                Forms.seen(cards.find(id).map(Entry::at)),
+                cards.current().reversed(),
+                Optional.ofNullable(context.queryParam("removed"))
+                        .flatMap(cards::find)
+                        .filter(Entry::removed));
         house.show(context, "cards/own", "Your cards", Chrome.Section.PRACTICE, view);
     }
 
@@ -101,17 +89,17 @@ public final class OwnCardPages implements Routes {
         show(
                 context,
                 saved.id(),
-                new Form(
-                        Map.of(
-                                "question",
-                                saved.body().question(),
-                                "answer",
-                                saved.body().answer())));
+                new Form(Map.of(
+                        "question",
+                        saved.body().question(),
+                        "answer",
+                        saved.body().answer())));
     }
 
     private void save(Context context) {
-        String id =
-                SubmissionId.of(context.pathParam("id")).orElseThrow(OwnCardPages::missing).text();
+        String id = SubmissionId.of(context.pathParam("id"))
+                .orElseThrow(OwnCardPages::missing)
+                .text();
         var form = new Form(Forms.typed(context, SIDES, Integer.MAX_VALUE));
         for (String side : SIDES) {
             form.require(side, "Write the " + side + ".");
@@ -120,10 +108,9 @@ public final class OwnCardPages implements Routes {
             }
         }
         if (!form.hasComplaints()) {
-            var card =
-                    new OwnCard(
-                            form.value("question").replace("\r\n", "\n"),
-                            form.value("answer").replace("\r\n", "\n"));
+            var card = new OwnCard(
+                    form.value("question").replace("\r\n", "\n"),
+                    form.value("answer").replace("\r\n", "\n"));
             if (cards(context)
                     .find(id)
                     .filter(old -> !old.body().equals(card) && Forms.isOutdated(context, old.at()))
@@ -144,7 +131,8 @@ public final class OwnCardPages implements Routes {
                 .header("Content-Disposition", "attachment; filename=onsite.apkg");
         AnkiPackage.write(
                 context.outputStream(),
-                AnkiNotes.of(OwnDeck.with(house.decks(), visit.journal()).decks().values()),
+                AnkiNotes.of(
+                        OwnDeck.with(house.decks(), visit.journal()).decks().values()),
                 AnkiHistory.of(visit.journal().done(), visit.practice().scheduler(), house.zone()),
                 house.now());
     }

@@ -80,24 +80,13 @@ public final class ReviewCommand implements Callable<Integer> {
         void run() throws IOException {
             while (true) {
                 CardQueue queue =
-                        CardQueue.of(
-                                history.now(),
-                                decks,
-                                history.exercises(),
-                                clock.instant(),
-                                history.zone());
+                        CardQueue.of(history.now(), decks, history.exercises(), clock.instant(), history.zone());
                 Optional<Card> card = queue.next();
                 if (card.isEmpty()) {
-                    say(
-                            queue.later()
-                                    .map(later ->
-                                            "No cards are due. The next one is due in %s."
-                                                    .formatted(
-                                                            Intervals.words(
-                                                                    Duration.between(
-                                                                            clock.instant(),
-                                                                            later))))
-                                    .orElse("There are no cards yet."));
+                    say(queue.later()
+                            .map(later -> "No cards are due. The next one is due in %s."
+                                    .formatted(Intervals.words(Duration.between(clock.instant(), later))))
+                            .orElse("There are no cards yet."));
                     return;
                 }
                 say("");
@@ -117,10 +106,7 @@ public final class ReviewCommand implements Callable<Integer> {
                     .ifPresent(code -> code.source().lines().forEach(line -> say("    " + line)));
             Optional<Boolean> right = Optional.empty();
             if (card.kind() == Card.Kind.PRINTS) {
-                say(
-                        terminal.paint()
-                                .faint(
-                                        "What does it print? Type a period on its own line when you're done."));
+                say(terminal.paint().faint("What does it print? Type a period on its own line when you're done."));
                 Optional<String> typed = typed();
                 if (typed.isEmpty()) {
                     return false;
@@ -128,8 +114,7 @@ public final class ReviewCommand implements Callable<Integer> {
                 right = card.code().map(code -> code.isAnsweredBy(typed.get()));
                 say(right.orElse(false) ? "Right." : "Not quite. It prints:");
                 if (!right.orElse(false)) {
-                    card.code()
-                            .ifPresent(code -> code.prints().lines().forEach(l -> say("    " + l)));
+                    card.code().ifPresent(code -> code.prints().lines().forEach(l -> say("    " + l)));
                 }
             } else {
                 say(terminal.paint().faint("Press Enter to see the answer."));
@@ -140,18 +125,15 @@ public final class ReviewCommand implements Callable<Integer> {
             }
             say("");
             lines(card.answer());
-            card.code()
-                    .filter(code -> code.side() == Card.Side.ANSWER)
-                    .ifPresent(code -> {
-                        code.source().lines().forEach(line -> say("    " + line));
-                        say("prints");
-                        code.prints().lines().forEach(line -> say("    " + line));
-                    });
+            card.code().filter(code -> code.side() == Card.Side.ANSWER).ifPresent(code -> {
+                code.source().lines().forEach(line -> say("    " + line));
+                say("prints");
+                code.prints().lines().forEach(line -> say("    " + line));
+            });
             return grade(card, asked, right);
         }
 
-        private boolean grade(Card card, Instant asked, Optional<Boolean> right)
-                throws IOException {
+        private boolean grade(Card card, Instant asked, Optional<Boolean> right) throws IOException {
             Optional<Memory> before =
                     history.now().of(ExerciseId.card(card.id())).map(Known::memory);
             var choice = new StringBuilder();
@@ -167,25 +149,18 @@ public final class ReviewCommand implements Callable<Integer> {
             say(terminal.paint().faint(choice.toString().strip() + "  u undo  q quit"));
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 String word = line.strip();
-                Optional<Rating> rating =
-                        word.matches("[1-4]")
-                                ? Rating.of(Integer.parseInt(word))
-                                : word.isEmpty() && right.isPresent()
-                                        ? Optional.of(right.get() ? Rating.GOOD : Rating.AGAIN)
-                                        : Optional.empty();
+                Optional<Rating> rating = word.matches("[1-4]")
+                        ? Rating.of(Integer.parseInt(word))
+                        : word.isEmpty() && right.isPresent()
+                                ? Optional.of(right.get() ? Rating.GOOD : Rating.AGAIN)
+                                : Optional.empty();
                 if (rating.isPresent()) {
                     Instant now = clock.instant();
-                    long millis =
-                            Math.clamp(
-                                    Duration.between(asked, now).toMillis(),
-                                    0,
-                                    Duration.ofMinutes(5).toMillis());
-                    log.add(
-                            Done.rated(
-                                    ExerciseId.card(card.id()),
-                                    rating.get(),
-                                    Duration.ofMillis(millis),
-                                    now));
+                    long millis = Math.clamp(
+                            Duration.between(asked, now).toMillis(),
+                            0,
+                            Duration.ofMinutes(5).toMillis());
+                    log.add(Done.rated(ExerciseId.card(card.id()), rating.get(), Duration.ofMillis(millis), now));
                     return true;
                 }
                 if (word.equals("u")) {
@@ -220,8 +195,7 @@ public final class ReviewCommand implements Callable<Integer> {
             text.strip()
                     .lines()
                     .forEach(line ->
-                            (line.isBlank() ? List.of("") : Text.wrapped(line, Terminal.WIDTH))
-                                    .forEach(this::say));
+                            (line.isBlank() ? List.of("") : Text.wrapped(line, Terminal.WIDTH)).forEach(this::say));
         }
 
         private void say(String line) {

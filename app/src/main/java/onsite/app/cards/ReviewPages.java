@@ -55,30 +55,27 @@ public final class ReviewPages implements Routes {
         Visit visit = house.visit(context);
         Instant now = house.now();
         Remembered remembered = visit.practice().now();
-        CardQueue queue =
-                CardQueue.of(
-                        remembered,
-                        decks(visit),
-                        visit.practice().exercises(),
-                        now,
-                        visit.practice().zone());
+        CardQueue queue = CardQueue.of(
+                remembered,
+                decks(visit),
+                visit.practice().exercises(),
+                now,
+                visit.practice().zone());
         String wanted = context.queryParam("card");
         Optional<Card> card = wanted == null ? queue.next() : Optional.of(card(visit, wanted));
-        var view =
-                new ReviewView(
-                        card.map(asked -> asked(visit, context, asked, remembered, now)),
-                        queue.later()
-                                .map(later -> Intervals.words(Duration.between(now, later)))
-                                .orElse(""),
-                        queue.done(),
-                        queue.left(),
-                        card.isEmpty() ? visit.next().now() : Optional.empty(),
-                        queue.done() > 0);
+        var view = new ReviewView(
+                card.map(asked -> asked(visit, context, asked, remembered, now)),
+                queue.later()
+                        .map(later -> Intervals.words(Duration.between(now, later)))
+                        .orElse(""),
+                queue.done(),
+                queue.left(),
+                card.isEmpty() ? visit.next().now() : Optional.empty(),
+                queue.done() > 0);
         house.show(context, "cards/review", "Cards", Chrome.Section.PRACTICE, view);
     }
 
-    private ReviewView.Asked asked(
-            Visit visit, Context context, Card card, Remembered remembered, Instant now) {
+    private ReviewView.Asked asked(Visit visit, Context context, Card card, Remembered remembered, Instant now) {
         Optional<Known> known = remembered.of(ExerciseId.card(card.id()));
         String typed = context.queryParam("typed");
         boolean shown = typed != null || context.queryParam("show") != null;
@@ -91,20 +88,13 @@ public final class ReviewPages implements Routes {
                 known.map(Known::times).orElse(0),
                 shown ? since(context.queryParam("since"), now) : now.toEpochMilli(),
                 shown
-                        ? Optional.of(
-                                answer(
-                                        visit,
-                                        card,
-                                        Optional.ofNullable(typed),
-                                        known.map(Known::memory),
-                                        now))
+                        ? Optional.of(answer(visit, card, Optional.ofNullable(typed), known.map(Known::memory), now))
                         : Optional.empty());
     }
 
     private ReviewView.Answer answer(
             Visit visit, Card card, Optional<String> typed, Optional<Memory> before, Instant now) {
-        Optional<Boolean> right =
-                typed.flatMap(text -> card.code().map(code -> code.isAnsweredBy(text)));
+        Optional<Boolean> right = typed.flatMap(text -> card.code().map(code -> code.isAnsweredBy(text)));
         return new ReviewView.Answer(
                 Markdown.render(card.answer()),
                 code(card, Card.Side.ANSWER),
@@ -112,18 +102,13 @@ public final class ReviewPages implements Routes {
                 typed,
                 right,
                 RateView.Grade.all(
-                        visit.practice().scheduler(),
-                        before,
-                        now,
-                        right.map(is -> is ? Rating.GOOD : Rating.AGAIN)));
+                        visit.practice().scheduler(), before, now, right.map(is -> is ? Rating.GOOD : Rating.AGAIN)));
     }
 
     private static Optional<Html> code(Card card, Card.Side side) {
         return card.code()
                 .filter(code -> code.side() == side)
-                .map(code ->
-                        Markdown.render(
-                                "~~~~" + code.language().id() + "\n" + code.source() + "\n~~~~"));
+                .map(code -> Markdown.render("~~~~" + code.language().id() + "\n" + code.source() + "\n~~~~"));
     }
 
     private String deckOf(Visit visit, Card card) {
@@ -144,13 +129,12 @@ public final class ReviewPages implements Routes {
 
     private Card card(Visit visit, String id) {
         Optional<Card> found = Slug.isSlug(id) ? decks(visit).card(new Slug(id)) : Optional.empty();
-        return found.orElseThrow(() ->
-                new Refusal(
-                        404,
-                        "No such card",
-                        "There's no card called "
-                                + Wording.quoted(id)
-                                + ". It may have been removed from its deck. Your reviews are still there."));
+        return found.orElseThrow(() -> new Refusal(
+                404,
+                "No such card",
+                "There's no card called "
+                        + Wording.quoted(id)
+                        + ". It may have been removed from its deck. Your reviews are still there."));
     }
 
     private void grade(Context context) {
@@ -158,20 +142,16 @@ public final class ReviewPages implements Routes {
         Card card = card(visit, Forms.text(context, "card", 100));
         Rating rating = Forms.rating(context);
         Instant now = house.now();
-        int seen =
-                visit.practice().now().of(ExerciseId.card(card.id())).map(Known::times).orElse(0);
+        int seen = visit.practice()
+                .now()
+                .of(ExerciseId.card(card.id()))
+                .map(Known::times)
+                .orElse(0);
         if (seen == Forms.whole(context, "seen")) { // a form that is sent twice counts once
             long since = since(context.formParam("since"), now);
-            long millis =
-                    Math.clamp(now.toEpochMilli() - since, 0, Duration.ofMinutes(5).toMillis());
-            visit.journal()
-                    .done()
-                    .add(
-                            Done.rated(
-                                    ExerciseId.card(card.id()),
-                                    rating,
-                                    Duration.ofMillis(millis),
-                                    now));
+            long millis = Math.clamp(
+                    now.toEpochMilli() - since, 0, Duration.ofMinutes(5).toMillis());
+            visit.journal().done().add(Done.rated(ExerciseId.card(card.id()), rating, Duration.ofMillis(millis), now));
         }
         context.redirect("/review", HttpStatus.SEE_OTHER);
     }
@@ -180,11 +160,10 @@ public final class ReviewPages implements Routes {
         Visit visit = house.visit(context);
         Optional<Done> last = visit.journal().done().lastCard(house.now());
         last.ifPresent(done -> visit.journal().done().takeBack(done, house.now()));
-        String place =
-                last.map(done -> done.exercise().slug())
-                        .filter(id -> decks(visit).card(id).isPresent())
-                        .map(id -> "/review?card=" + id.text())
-                        .orElse("/review");
+        String place = last.map(done -> done.exercise().slug())
+                .filter(id -> decks(visit).card(id).isPresent())
+                .map(id -> "/review?card=" + id.text())
+                .orElse("/review");
         context.redirect(place, HttpStatus.SEE_OTHER);
     }
 }

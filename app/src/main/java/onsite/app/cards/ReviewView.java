@@ -14,12 +14,7 @@ import onsite.app.web.Html;
 /// @param left cards that are still to be answered today
 /// @param next empty while there is a card
 public record ReviewView(
-        Optional<Asked> card,
-        String later,
-        int done,
-        int left,
-        Optional<NextStep> next,
-        boolean undoable) {
+        Optional<Asked> card, String later, int done, int left, Optional<NextStep> next, boolean undoable) {
 
     /// @param code of the question, marked up; empty if it has none
     /// @param typing whether it is answered by typing

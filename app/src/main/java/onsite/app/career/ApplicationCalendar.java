@@ -21,13 +21,12 @@ final class ApplicationCalendar {
                 String why = whyOnItsDay(board, next);
                 next.time()
                         .ifPresentOrElse(
-                                time ->
-                                        calendar.add(
-                                                id,
-                                                next.on().atTime(time),
-                                                next.title(),
-                                                why,
-                                                next.is(Appointment.Kind.INTERVIEW)),
+                                time -> calendar.add(
+                                        id,
+                                        next.on().atTime(time),
+                                        next.title(),
+                                        why,
+                                        next.is(Appointment.Kind.INTERVIEW)),
                                 () -> calendar.add(id, next.on(), next.title(), why));
             }
         }
@@ -38,8 +37,7 @@ final class ApplicationCalendar {
     private static String whyOnItsDay(Board board, FollowUp next) {
         return board.on(next.on()).followUps(next.application()).stream()
                 .filter(each ->
-                        each.title().equals(next.title())
-                                && each.appointment().equals(next.appointment()))
+                        each.title().equals(next.title()) && each.appointment().equals(next.appointment()))
                 .map(FollowUp::why)
                 .findFirst()
                 .orElse("");

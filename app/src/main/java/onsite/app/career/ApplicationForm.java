@@ -34,8 +34,7 @@ public final class ApplicationForm extends Form {
     private static final String DATE = "date";
     private static final String TIME = "time";
     private static final String WORDS = "what";
-    private static final List<String> DETAILS =
-            List.of("company", "role", "contact", "email", "topic", LINK, NOTES);
+    private static final List<String> DETAILS = List.of("company", "role", "contact", "email", "topic", LINK, NOTES);
     private static final int DATES_MAX = 30;
     private static final int LINK_MAX = 2000;
     private static final List<String> DATES =
@@ -54,23 +53,21 @@ public final class ApplicationForm extends Form {
     }
 
     static ApplicationForm of(Application now) {
-        Map<String, String> values =
-                new HashMap<>(
-                        Map.of(
-                                "company",
-                                now.company(),
-                                "role",
-                                now.role(),
-                                "contact",
-                                now.contact(),
-                                "email",
-                                now.email(),
-                                "topic",
-                                now.topic(),
-                                LINK,
-                                now.link().orElse(""),
-                                NOTES,
-                                now.notes()));
+        Map<String, String> values = new HashMap<>(Map.of(
+                "company",
+                now.company(),
+                "role",
+                now.role(),
+                "contact",
+                now.contact(),
+                "email",
+                now.email(),
+                "topic",
+                now.topic(),
+                LINK,
+                now.link().orElse(""),
+                NOTES,
+                now.notes()));
         for (int row = 0; row < now.dates().size(); row++) {
             Appointment each = now.dates().get(row);
             values.put(KIND + suffix(row), each.kind().id());
@@ -87,8 +84,7 @@ public final class ApplicationForm extends Form {
     }
 
     static ApplicationForm details(Context context) {
-        return typed(
-                context, Stream.concat(DETAILS.stream(), DATES.stream()).toArray(String[]::new));
+        return typed(context, Stream.concat(DETAILS.stream(), DATES.stream()).toArray(String[]::new));
     }
 
     static ApplicationForm typed(Context context, String... fields) {
@@ -99,20 +95,15 @@ public final class ApplicationForm extends Form {
     static ApplicationForm typed(Map<String, String> values) {
         var form = new ApplicationForm(values);
         values.forEach((field, value) -> {
-            int max =
-                    switch (field) {
-                        case NOTES -> Applications.NOTES_MAX;
-                        case LINK -> LINK_MAX;
-                        default -> Applications.LINE_MAX;
-                    };
+            int max = switch (field) {
+                case NOTES -> Applications.NOTES_MAX;
+                case LINK -> LINK_MAX;
+                default -> Applications.LINE_MAX;
+            };
             if (value.length() > max) {
                 form.complain(
                         field,
-                        String.format(
-                                Locale.US,
-                                "Use at most %,d characters. This has %,d.",
-                                max,
-                                value.length()));
+                        String.format(Locale.US, "Use at most %,d characters. This has %,d.", max, value.length()));
             }
         });
         return form;
@@ -120,12 +111,11 @@ public final class ApplicationForm extends Form {
 
     /// The endings of the fields of each date to show: those that are filled in, and one more.
     public List<String> rows() {
-        int used =
-                IntStream.range(0, DATES_MAX)
-                                .filter(row -> row(row).anyMatch(this::has))
-                                .max()
-                                .orElse(-1)
-                        + 1;
+        int used = IntStream.range(0, DATES_MAX)
+                        .filter(row -> row(row).anyMatch(this::has))
+                        .max()
+                        .orElse(-1)
+                + 1;
         return IntStream.range(0, Math.min(used + 1, DATES_MAX))
                 .mapToObj(ApplicationForm::suffix)
                 .toList();
@@ -137,15 +127,10 @@ public final class ApplicationForm extends Form {
         require(ON, advice);
         return read(
                 ON,
-                text ->
-                        Typed.pastDate(text, today)
-                                .then(day ->
-                                        day.isAfter(today)
-                                                ? Reading.refuse(
-                                                        Dates.full(day)
-                                                                + " is in the future. "
-                                                                + advice)
-                                                : Reading.of(day)));
+                text -> Typed.pastDate(text, today)
+                        .then(day -> day.isAfter(today)
+                                ? Reading.refuse(Dates.full(day) + " is in the future. " + advice)
+                                : Reading.of(day)));
     }
 
     public boolean isWrong(String... fields) {
@@ -166,8 +151,7 @@ public final class ApplicationForm extends Form {
         ApplicationForm theirs = of(now);
         Map<String, String> values = new HashMap<>(values());
         Stream.concat(DETAILS.stream().map(List::of), Stream.of(DATES))
-                .filter(fields ->
-                        fields.stream().allMatch(field -> value(field).equals(before.value(field))))
+                .filter(fields -> fields.stream().allMatch(field -> value(field).equals(before.value(field))))
                 .flatMap(List::stream)
                 .forEach(field -> values.put(field, theirs.value(field)));
         var form = new ApplicationForm(values);
@@ -185,26 +169,24 @@ public final class ApplicationForm extends Form {
         require("company", "Enter the name of the company.");
         Optional<String> link = read(LINK, ApplicationForm::link);
         ApplicationForm saved = of(before);
-        List<Appointment> dates =
-                IntStream.range(0, DATES_MAX)
-                        .mapToObj(row -> appointment(suffix(row), saved, today))
-                        .flatMap(Optional::stream)
-                        .toList();
+        List<Appointment> dates = IntStream.range(0, DATES_MAX)
+                .mapToObj(row -> appointment(suffix(row), saved, today))
+                .flatMap(Optional::stream)
+                .toList();
         return hasComplaints()
                 ? Optional.empty()
-                : Optional.of(
-                        new Application(
-                                value("company"),
-                                value("role"),
-                                before.stage(),
-                                before.outcome(),
-                                value("contact"),
-                                value("email"),
-                                value("topic"),
-                                value(NOTES),
-                                Optional.empty(),
-                                Optional.of(dates),
-                                link));
+                : Optional.of(new Application(
+                        value("company"),
+                        value("role"),
+                        before.stage(),
+                        before.outcome(),
+                        value("contact"),
+                        value("email"),
+                        value("topic"),
+                        value(NOTES),
+                        Optional.empty(),
+                        Optional.of(dates),
+                        link));
     }
 
     private Optional<Appointment> appointment(String row, ApplicationForm saved, LocalDate today) {
@@ -220,8 +202,7 @@ public final class ApplicationForm extends Form {
         if (kind.filter(Kind.OTHER::equals).isPresent()) {
             require(WORDS + row, "Enter what you're going to do.");
         }
-        return kind.flatMap(
-                what -> date.map(day -> new Appointment(what, day, time, value(WORDS + row))));
+        return kind.flatMap(what -> date.map(day -> new Appointment(what, day, time, value(WORDS + row))));
     }
 
     static Reading<String> link(String text) {

@@ -26,10 +26,9 @@ record ApplicationPage(Board board, Tracked application, Optional<LocalDate> pla
     /// @param since the same for the date of the stage
     ApplicationView view(Optional<ApplicationForm> typed, Optional<ApplicationForm> since) {
         Application now = application.now();
-        Optional<FollowUp> next =
-                board.followUps().stream()
-                        .filter(each -> each.application().equals(application))
-                        .findFirst();
+        Optional<FollowUp> next = board.followUps().stream()
+                .filter(each -> each.application().equals(application))
+                .findFirst();
         return new ApplicationView(
                 application.id(),
                 now,
@@ -48,9 +47,7 @@ record ApplicationPage(Board board, Tracked application, Optional<LocalDate> pla
     /// Such as `Wednesday, February 10, 10:00`.
     private String when(FollowUp next) {
         if (next.due() && !next.isFixed()) {
-            return next.on().isBefore(board.today())
-                    ? "Overdue since " + Dates.full(next.on())
-                    : "Due today";
+            return next.on().isBefore(board.today()) ? "Overdue since " + Dates.full(next.on()) : "Due today";
         }
         return Dates.full(next.on()) + next.time().map(time -> ", " + time).orElse("");
     }
@@ -85,8 +82,7 @@ record ApplicationPage(Board board, Tracked application, Optional<LocalDate> pla
         }
         return application.sent(Letter.ACCEPT).isEmpty()
                 ? Action.link("Add the date", "#dates")
-                : new Action(
-                        "I signed", page + "/move", Map.of("stay", "1", "to", Stage.SIGNED.id()));
+                : new Action("I signed", page + "/move", Map.of("stay", "1", "to", Stage.SIGNED.id()));
     }
 
     private Action interview(LocalDate date) {
@@ -95,9 +91,7 @@ record ApplicationPage(Board board, Tracked application, Optional<LocalDate> pla
                 : planned.filter(date::equals).isPresent()
                         ? Action.link("See your plan", "/plan")
                         : new Action(
-                                "Plan for this interview",
-                                "/plan/interview",
-                                Map.of("application", application.id()));
+                                "Plan for this interview", "/plan/interview", Map.of("application", application.id()));
     }
 
     private List<Event> history() {

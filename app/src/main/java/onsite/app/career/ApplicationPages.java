@@ -42,15 +42,11 @@ public final class ApplicationPages implements Routes {
         routes.get("/process", context -> context.redirect(PATH));
         routes.post("/process", this::add);
         routes.post("/process/{id}", this::step);
-        routes.get(
-                PATH,
-                context -> showBoard(house.visit(context), context, ApplicationForm.on(today())));
+        routes.get(PATH, context -> showBoard(house.visit(context), context, ApplicationForm.on(today())));
         routes.post(PATH, this::add);
         new TablePages(house).addTo(routes); // before the addresses with an id
         routes.get(PATH + ".ics", this::calendar);
-        routes.get(
-                ONE,
-                context -> show(house.visit(context), context, Optional.empty(), Optional.empty()));
+        routes.get(ONE, context -> show(house.visit(context), context, Optional.empty(), Optional.empty()));
         routes.post(ONE, this::edit);
         routes.post(ONE + "/move", this::move);
         routes.post(ONE + "/since", this::correctDate);
@@ -63,23 +59,19 @@ public final class ApplicationPages implements Routes {
     }
 
     static Board board(House house, Visit visit) {
-        return visit.journal()
-                .applications()
-                .board(house.zone(), LocalDate.ofInstant(house.now(), house.zone()));
+        return visit.journal().applications().board(house.zone(), LocalDate.ofInstant(house.now(), house.zone()));
     }
 
     static Tracked application(Context context, Board board) {
         return board.all().stream()
                 .filter(each -> each.id().equals(context.pathParam("id")))
                 .findFirst()
-                .orElseThrow(() ->
-                        new Refusal(404, "No such application", "This application doesn't exist."));
+                .orElseThrow(() -> new Refusal(404, "No such application", "This application doesn't exist."));
     }
 
     private void showBoard(Visit visit, Context context, ApplicationForm adding) {
-        var view =
-                new BoardPage(board(house, visit), house)
-                        .view(Optional.ofNullable(context.queryParam("changed")), adding);
+        var view = new BoardPage(board(house, visit), house)
+                .view(Optional.ofNullable(context.queryParam("changed")), adding);
         house.show(context, "career/applications", "Applications", Chrome.Section.JOBS, view);
     }
 
@@ -87,8 +79,9 @@ public final class ApplicationPages implements Routes {
         Visit visit = house.visit(context);
         ApplicationForm form = ApplicationForm.typed(context, "company", "role", "link", "on");
         Optional<Application> added = form.read(Application.to("", ""), today());
-        LocalDate on =
-                context.formParam("on") == null ? today() : form.pastDay(today()).orElse(today());
+        LocalDate on = context.formParam("on") == null
+                ? today()
+                : form.pastDay(today()).orElse(today());
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
             showBoard(visit, context, form);
@@ -133,18 +126,11 @@ public final class ApplicationPages implements Routes {
         Visit visit = house.visit(context);
         context.contentType("text/calendar; charset=utf-8")
                 .header("Content-Disposition", "attachment; filename=applications.ics")
-                .result(
-                        ApplicationCalendar.of(
-                                board(house, visit),
-                                visit.journal().applications().revision(),
-                                house.now()));
+                .result(ApplicationCalendar.of(
+                        board(house, visit), visit.journal().applications().revision(), house.now()));
     }
 
-    private void show(
-            Visit visit,
-            Context context,
-            Optional<ApplicationForm> typed,
-            Optional<ApplicationForm> since) {
+    private void show(Visit visit, Context context, Optional<ApplicationForm> typed, Optional<ApplicationForm> since) {
         Board board = board(house, visit);
         Tracked application = application(context, board);
         Optional<LocalDate> planned =
@@ -171,15 +157,10 @@ public final class ApplicationPages implements Routes {
         ApplicationForm form = ApplicationForm.details(context);
         Optional<Application> read = form.read(application.now(), today());
         Optional<Application> opened =
-                opened(context, application)
-                        .filter(each -> ApplicationForm.differ(each, application.now()));
+                opened(context, application).filter(each -> ApplicationForm.differ(each, application.now()));
         if (opened.isPresent() && !read.equals(Optional.of(application.now()))) {
             context.status(HttpStatus.CONFLICT);
-            show(
-                    visit,
-                    context,
-                    Optional.of(form.outdated(opened.get(), application.now())),
-                    Optional.empty());
+            show(visit, context, Optional.of(form.outdated(opened.get(), application.now())), Optional.empty());
         } else if (read.isEmpty()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
             show(visit, context, Optional.of(form), Optional.empty());
@@ -193,12 +174,11 @@ public final class ApplicationPages implements Routes {
     /// blank.
     private static Optional<Application> opened(Context context, Tracked application) {
         return Optional.ofNullable(context.formParam("seen"))
-                .map(_ ->
-                        application.changes().stream()
-                                .filter(change -> !Forms.isOutdated(context, change.at()))
-                                .map(Tracked.Change::after)
-                                .findFirst()
-                                .orElse(Application.to("", "")));
+                .map(_ -> application.changes().stream()
+                        .filter(change -> !Forms.isOutdated(context, change.at()))
+                        .map(Tracked.Change::after)
+                        .findFirst()
+                        .orElse(Application.to("", "")));
     }
 
     /// To another stage, or to its end.
@@ -207,18 +187,11 @@ public final class ApplicationPages implements Routes {
         Tracked application = application(context, board(house, visit));
         Application now = application.now();
         String to = Forms.text(context, "to", 20);
-        Application after =
-                Identified.of(Stage.class, to)
-                        .map(stage ->
-                                stage == now.stage() && now.isOpen()
-                                        ? now
-                                        : now.movedTo(stage, today()))
-                        .or(() -> Identified.of(Outcome.class, to).map(now::ended))
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        422,
-                                        "No such stage",
-                                        "Choose one of the stages on the page, not '" + to + "'."));
+        Application after = Identified.of(Stage.class, to)
+                .map(stage -> stage == now.stage() && now.isOpen() ? now : now.movedTo(stage, today()))
+                .or(() -> Identified.of(Outcome.class, to).map(now::ended))
+                .orElseThrow(() ->
+                        new Refusal(422, "No such stage", "Choose one of the stages on the page, not '" + to + "'."));
         change(visit, application, after);
         if (context.formParam("stay") != null) {
             toApplication(context);
@@ -233,20 +206,17 @@ public final class ApplicationPages implements Routes {
         Visit visit = house.visit(context);
         Tracked application = application(context, board(house, visit));
         Application now = application.now();
-        Application after =
-                switch (Forms.text(context, "outcome", 20)) {
-                    case "passed" -> now.stage().next().map(now::at).orElse(now);
-                    case "failed" -> now.ended(Outcome.REJECTED);
-                    default ->
-                            throw new Refusal(422, "No such outcome", "Use 'passed' or 'failed'.");
-                };
-        String stage =
-                switch (Forms.text(context, "stage", 60)) {
-                    case "application" -> Stage.APPLIED.id();
-                    case "committee" -> Stage.ONSITE.id();
-                    case "start" -> Stage.SIGNED.id();
-                    case String same -> same;
-                };
+        Application after = switch (Forms.text(context, "outcome", 20)) {
+            case "passed" -> now.stage().next().map(now::at).orElse(now);
+            case "failed" -> now.ended(Outcome.REJECTED);
+            default -> throw new Refusal(422, "No such outcome", "Use 'passed' or 'failed'.");
+        };
+        String stage = switch (Forms.text(context, "stage", 60)) {
+            case "application" -> Stage.APPLIED.id();
+            case "committee" -> Stage.ONSITE.id();
+            case "start" -> Stage.SIGNED.id();
+            case String same -> same;
+        };
         if (now.isOpen() && now.stage().id().equals(stage)) {
             change(visit, application, after);
         }
@@ -274,9 +244,7 @@ public final class ApplicationPages implements Routes {
         Tracked application = application(context, board(house, visit));
         Instant last = application.changes().getLast().at();
         if (Forms.text(context, "at", 20).equals(String.valueOf(last.toEpochMilli()))) {
-            visit.journal()
-                    .applications()
-                    .undo(new SubmissionId(application.id()), last, house.now());
+            visit.journal().applications().undo(new SubmissionId(application.id()), last, house.now());
         }
         if (context.formParam("stay") != null && application.changes().size() > 1) {
             toApplication(context);

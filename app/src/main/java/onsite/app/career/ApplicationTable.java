@@ -30,8 +30,7 @@ import onsite.catalog.text.Wording;
 /// Many applications at once, from a job tracker or a spreadsheet, and how each part of the table
 /// was understood. Every line is either an application, or named among the skipped ones.
 public final class ApplicationTable {
-    public static final SizeLimit SIZE =
-            new SizeLimit(5, "a table", "Split it into smaller files.");
+    public static final SizeLimit SIZE = new SizeLimit(5, "a table", "Split it into smaller files.");
     public static final int ROWS_MAX = 100_000;
     private static final int COLUMNS_MAX = 200;
     private static final String NO_STATUS = "(empty)";
@@ -70,7 +69,8 @@ public final class ApplicationTable {
         unfit = unfit.or(() -> unfit(whole));
         this.sheet = unfit.isPresent() ? Sheet.of("", false) : whole;
         List<Column> guessed = sheet.columns();
-        List<Optional<Column>> chosen = sheet.names().stream().map(corrections::column).toList();
+        List<Optional<Column>> chosen =
+                sheet.names().stream().map(corrections::column).toList();
         for (int i = 0; i < guessed.size(); i++) {
             Column guess = guessed.get(i);
             boolean taken = !guess.repeats() && chosen.contains(Optional.of(guess));
@@ -80,17 +80,16 @@ public final class ApplicationTable {
         // LinkedIn's list of saved jobs has no status.
         boolean saved = sheet.has("saveddate|datesaved") && !columns.contains(Column.APPLIED);
         this.withoutStatus = saved ? Status.SAVED : Status.APPLIED;
-        this.dateCells =
-                indexes().filter(i -> columns.get(i).isDate()).flatMap(sheet::cells).toList();
-        this.dates =
-                new TableDates(
-                        corrections
-                                .order()
-                                .or(() -> TableDates.order(dateCells))
-                                .or(() ->
-                                        Optional.of(TableDates.Order.MDY)
-                                                .filter(_ -> sheet.isFromLinkedIn())),
-                        today);
+        this.dateCells = indexes()
+                .filter(i -> columns.get(i).isDate())
+                .flatMap(sheet::cells)
+                .toList();
+        this.dates = new TableDates(
+                corrections
+                        .order()
+                        .or(() -> TableDates.order(dateCells))
+                        .or(() -> Optional.of(TableDates.Order.MDY).filter(_ -> sheet.isFromLinkedIn())),
+                today);
         this.refusal = unfit.or(this::unfitColumns);
         if (refusal.isEmpty()) {
             readRows();
@@ -112,15 +111,14 @@ public final class ApplicationTable {
 
     private static Optional<String> unfit(Sheet sheet) {
         if (sheet.rows().size() > ROWS_MAX || sheet.names().size() > COLUMNS_MAX) {
-            return Optional.of(
-                    String.format(
-                            Locale.US,
-                            "This table has %,d rows and %,d columns. The limit is %,d rows and %d columns. %s",
-                            sheet.rows().size(),
-                            sheet.names().size(),
-                            ROWS_MAX,
-                            COLUMNS_MAX,
-                            SIZE.advice()));
+            return Optional.of(String.format(
+                    Locale.US,
+                    "This table has %,d rows and %,d columns. The limit is %,d rows and %d columns. %s",
+                    sheet.rows().size(),
+                    sheet.names().size(),
+                    ROWS_MAX,
+                    COLUMNS_MAX,
+                    SIZE.advice()));
         }
         return Optional.of("There are no applications in this text. Put one on each line.")
                 .filter(_ -> sheet.rows().isEmpty());
@@ -128,24 +126,24 @@ public final class ApplicationTable {
 
     private Optional<String> unfitColumns() {
         if (lacksCompany()) {
-            return Optional.of(
-                    "No column is called \"Company\". Which of these holds the company name: %s?"
-                            .formatted(Text.cut(String.join(", ", sheet.names()), 200)));
+            return Optional.of("No column is called \"Company\". Which of these holds the company name: %s?"
+                    .formatted(Text.cut(String.join(", ", sheet.names()), 200)));
         }
         return columns.stream()
                 .filter(each -> !each.repeats() && Collections.frequency(columns, each) > 1)
                 .findFirst()
-                .map(each ->
-                        "Two columns are set to \"" + each.label() + "\". Change one of them.");
+                .map(each -> "Two columns are set to \"" + each.label() + "\". Change one of them.");
     }
 
     private void readRows() {
         sheet.above().forEach(row -> skip(row, "it's above the header"));
         // One row with an empty cell too many may have a comma in its text. All of them don't.
-        boolean alike =
-                sheet.rows().size() > 1
-                        && sheet.rows().stream().map(row -> row.cells().size()).distinct().count()
-                                == 1;
+        boolean alike = sheet.rows().size() > 1
+                && sheet.rows().stream()
+                                .map(row -> row.cells().size())
+                                .distinct()
+                                .count()
+                        == 1;
         for (Row row : sheet.rows()) {
             List<String> extra = row.cells().stream().skip(columns.size()).toList();
             if (sheet.header().filter(it -> it.cells().equals(row.cells())).isPresent()) {
@@ -201,11 +199,10 @@ public final class ApplicationTable {
     private void read(Row row, Status status) {
         var line = new TableLine(sheet, columns, dates, row);
         line.read(status, problems::add)
-                .ifPresent(each ->
-                        kept.merge(
-                                key(each.application()) + " " + each.on(),
-                                new Kept(row, each, line.hasDate()),
-                                this::skipRepetition));
+                .ifPresent(each -> kept.merge(
+                        key(each.application()) + " " + each.on(),
+                        new Kept(row, each, line.hasDate()),
+                        this::skipRepetition));
     }
 
     private Kept skipRepetition(Kept first, Kept second) {
@@ -219,8 +216,7 @@ public final class ApplicationTable {
 
     private void skip(Row row, String reason) {
         String text = Sheet.filled(row).collect(Collectors.joining(", ")).replace('\n', ' ');
-        skipped.add(
-                "Skipped line %s, \"%s\": %s.".formatted(row.line(), Text.cut(text, 60), reason));
+        skipped.add("Skipped line %s, \"%s\": %s.".formatted(row.line(), Text.cut(text, 60), reason));
     }
 
     /// Why no line was read.
@@ -243,11 +239,10 @@ public final class ApplicationTable {
 
     public List<ReadColumn> columns() {
         return indexes()
-                .map(i ->
-                        new ReadColumn(
-                                sheet.names().get(i),
-                                columns.get(i),
-                                Text.cut(sheet.cells(i).findFirst().orElse(""), 60)))
+                .map(i -> new ReadColumn(
+                        sheet.names().get(i),
+                        columns.get(i),
+                        Text.cut(sheet.cells(i).findFirst().orElse(""), 60)))
                 .toList();
     }
 
@@ -277,16 +272,13 @@ public final class ApplicationTable {
     /// The lines that aren't applications, and the dates that Onsite had to assume.
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>(skipped);
-        int undated =
-                (int)
-                        kept.values().stream()
-                                .filter(each -> !each.hasDate())
-                                .filter(each -> each.listed().application().stage() != Stage.SAVED)
-                                .count();
+        int undated = (int) kept.values().stream()
+                .filter(each -> !each.hasDate())
+                .filter(each -> each.listed().application().stage() != Stage.SAVED)
+                .count();
         if (undated > 0) {
             remarks.add(
-                    Words.count(undated, "application has", "applications have")
-                            + " no date, so Onsite uses today's.");
+                    Words.count(undated, "application has", "applications have") + " no date, so Onsite uses today's.");
         }
         if (listed.stream().anyMatch(each -> each.hasMoved() && each.since().isEmpty())) {
             remarks.add(
@@ -299,19 +291,16 @@ public final class ApplicationTable {
     ///
     /// @return what happened, in sentences
     List<String> addTo(Journal journal, ZoneId zone, Instant now, RandomGenerator random) {
-        List<Listed> added =
-                journal.applications().addMissing(listed, ApplicationTable::key, zone, now, random);
+        List<Listed> added = journal.applications().addMissing(listed, ApplicationTable::key, zone, now, random);
         Set<Listed> isNew = new HashSet<>(added);
-        List<String> known =
-                listed.stream()
-                        .filter(each -> !isNew.contains(each))
-                        .map(each -> name(each.application()))
-                        .toList();
+        List<String> known = listed.stream()
+                .filter(each -> !isNew.contains(each))
+                .map(each -> name(each.application()))
+                .toList();
         List<String> sentences = new ArrayList<>();
         sentences.add("Added " + count(added) + ".");
         if (!known.isEmpty()) {
-            sentences.add(
-                    "Already on your board, and not changed: " + String.join(", ", known) + ".");
+            sentences.add("Already on your board, and not changed: " + String.join(", ", known) + ".");
         }
         sentences.addAll(remarks());
         return sentences;
@@ -323,13 +312,12 @@ public final class ApplicationTable {
     }
 
     private static String count(List<Listed> all) {
-        int saved =
-                (int) all.stream().filter(it -> it.application().stage() == Stage.SAVED).count();
+        int saved = (int) all.stream()
+                .filter(it -> it.application().stage() == Stage.SAVED)
+                .count();
         String applications = Words.count(all.size() - saved, "application", "applications");
         String jobs = Words.count(saved, "saved job", "saved jobs");
-        return saved == 0
-                ? applications
-                : saved == all.size() ? jobs : applications + " and " + jobs;
+        return saved == 0 ? applications : saved == all.size() ? jobs : applications + " and " + jobs;
     }
 
     private static String key(Application application) {
@@ -337,7 +325,6 @@ public final class ApplicationTable {
     }
 
     static String name(Application application) {
-        return application.company()
-                + (application.role().isEmpty() ? "" : " (" + application.role() + ")");
+        return application.company() + (application.role().isEmpty() ? "" : " (" + application.role() + ")");
     }
 }

@@ -47,13 +47,7 @@ public record ApplicationView(
     /// @param sender the candidate's name; empty if nobody entered it
     /// @param signature the form that asks for it
     public record Writing(
-            String id,
-            String company,
-            Letter letter,
-            Email email,
-            String sender,
-            Form signature,
-            String title) {
+            String id, String company, Letter letter, Email email, String sender, Form signature, String title) {
 
         /// Whether the candidate has to fill in something besides their name.
         public boolean hasGaps() {

@@ -43,9 +43,8 @@ import picocli.CommandLine.Parameters;
 public final class ApplicationsCommand implements Callable<Integer> {
     private static final String COLUMNS =
             Stream.of(Column.values()).map(Column::id).collect(Collectors.joining(", "));
-    private static final String STATUSES =
-            "saved, applied, screen, onsite, offer, signed, rejected, rejected-screen,"
-                    + " rejected-onsite, withdrawn or skip";
+    private static final String STATUSES = "saved, applied, screen, onsite, offer, signed, rejected, rejected-screen,"
+            + " rejected-onsite, withdrawn or skip";
 
     private final Surroundings surroundings;
     private final Optional<InputStream> keyboard;
@@ -55,27 +54,16 @@ public final class ApplicationsCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description =
-                    "a tracker's export, a spreadsheet or a Markdown table, of up to 5 MB and"
-                            + " 100,000 rows")
+            description = "a tracker's export, a spreadsheet or a Markdown table, of up to 5 MB and" + " 100,000 rows")
     private Path file = Path.of("");
 
-    @Option(
-            names = "--dates",
-            paramLabel = "ORDER",
-            description = "how to read 03/12/2027: mdy or dmy")
+    @Option(names = "--dates", paramLabel = "ORDER", description = "how to read 03/12/2027: mdy or dmy")
     private String dates = "";
 
-    @Option(
-            names = "--column",
-            paramLabel = "NAME=WHAT",
-            description = "what a column holds, as in Firma=company")
+    @Option(names = "--column", paramLabel = "NAME=WHAT", description = "what a column holds, as in Firma=company")
     private Map<String, String> columns = new LinkedHashMap<>();
 
-    @Option(
-            names = "--status",
-            paramLabel = "NAME=WHAT",
-            description = "what a status means, as in Closed=rejected")
+    @Option(names = "--status", paramLabel = "NAME=WHAT", description = "what a status means, as in Closed=rejected")
     private Map<String, String> statuses = new LinkedHashMap<>();
 
     @Option(names = "--no-header", description = "the first line is an application")
@@ -119,36 +107,31 @@ public final class ApplicationsCommand implements Callable<Integer> {
             add(table);
         }
         if (!table.problems().isEmpty() && (!asks || table.listed().isEmpty())) {
-            throw new BadInput(
-                    (dryRun || table.listed().isEmpty()
-                                    ? "Nothing was added."
-                                    : "Skipped those lines.")
-                            + " Fix "
-                            + file
-                            + (unknown(table).isEmpty() ? "" : " or add --status NAME=WHAT")
-                            + (lacksOrder(table) ? " or add --dates mdy or dmy" : "")
-                            + ", and try again.");
+            throw new BadInput((dryRun || table.listed().isEmpty() ? "Nothing was added." : "Skipped those lines.")
+                    + " Fix "
+                    + file
+                    + (unknown(table).isEmpty() ? "" : " or add --status NAME=WHAT")
+                    + (lacksOrder(table) ? " or add --dates mdy or dmy" : "")
+                    + ", and try again.");
         }
         return Exit.DONE;
     }
 
     private ApplicationTable table() {
         Instant now = surroundings.clock().instant();
-        return new ApplicationTable(
-                text, corrections, LocalDate.ofInstant(now, ZoneId.systemDefault()));
+        return new ApplicationTable(text, corrections, LocalDate.ofInstant(now, ZoneId.systemDefault()));
     }
 
     private ApplicationTable readable() {
         ApplicationTable table = table();
         if (table.refusal().isPresent()) {
-            throw new BadInput(
-                    table.refusal().get()
-                            + (table.lacksCompany() ? " Add --column NAME=company" : "")
-                            + (table.lacksCompany() && table.isHeaderUnsure()
-                                    ? ", or --no-header if that line is an application"
-                                    : "")
-                            + (table.lacksCompany() ? "." : "")
-                            + " Nothing was added.");
+            throw new BadInput(table.refusal().get()
+                    + (table.lacksCompany() ? " Add --column NAME=company" : "")
+                    + (table.lacksCompany() && table.isHeaderUnsure()
+                            ? ", or --no-header if that line is an application"
+                            : "")
+                    + (table.lacksCompany() ? "." : "")
+                    + " Nothing was added.");
         }
         return table;
     }
@@ -176,10 +159,7 @@ public final class ApplicationsCommand implements Callable<Integer> {
         table.statuses().forEach(each -> show(each.text(), each.label(), out));
         if (table.ambiguousDate().isPresent() && !lacksOrder(table)) {
             out.println("Dates");
-            show(
-                    table.ambiguousDate().get(),
-                    table.order().equals("mdy") ? "Month first" : "Day first",
-                    out);
+            show(table.ambiguousDate().get(), table.order().equals("mdy") ? "Month first" : "Day first", out);
         }
         table.problems().forEach(out::println);
     }
@@ -191,10 +171,7 @@ public final class ApplicationsCommand implements Callable<Integer> {
     /// Asks about what's unclear, and then takes corrections until the person says yes or no.
     private boolean confirmed(Scanner in) {
         if (table().isHeaderUnsure() && table().lacksCompany() && columns.isEmpty()) {
-            String first =
-                    table().columns().stream()
-                            .map(ReadColumn::name)
-                            .collect(Collectors.joining(", "));
+            String first = table().columns().stream().map(ReadColumn::name).collect(Collectors.joining(", "));
             if (ask(in, "Is \"" + first + "\" a header? [Y/n]").matches("(?i)no?")) {
                 corrections.firstRowIsData();
             }
@@ -202,9 +179,8 @@ public final class ApplicationsCommand implements Callable<Integer> {
         if (table().lacksCompany()) {
             err.println("Say what each column holds: " + COLUMNS + ".");
             for (ReadColumn each : table().columns()) {
-                String question =
-                        "%s, such as \"%s\" [%s]:"
-                                .formatted(each.name(), each.example(), each.column().id());
+                String question = "%s, such as \"%s\" [%s]:"
+                        .formatted(each.name(), each.example(), each.column().id());
                 askUntilClear(in, question, what -> setColumn(each.name(), what));
             }
         }
@@ -233,12 +209,7 @@ public final class ApplicationsCommand implements Callable<Integer> {
             show(table, err);
             table.remarks().forEach(err::println);
             table.refusal().ifPresent(err::println);
-            String answer =
-                    ask(
-                            in,
-                            "Add "
-                                    + table.count()
-                                    + "? Or type NAME=WHAT to correct a line above. [y/N]");
+            String answer = ask(in, "Add " + table.count() + "? Or type NAME=WHAT to correct a line above. [y/N]");
             int equals = answer.lastIndexOf('=');
             if (equals < 0) {
                 return answer.matches("(?i)y|yes");
@@ -305,12 +276,8 @@ public final class ApplicationsCommand implements Callable<Integer> {
         corrections.column(
                 name,
                 Identified.of(Column.class, id(what))
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        Wording.quoted(what)
-                                                + " isn't a kind of column. Use one of "
-                                                + COLUMNS
-                                                + ".")));
+                        .orElseThrow(() -> new BadInput(
+                                Wording.quoted(what) + " isn't a kind of column. Use one of " + COLUMNS + ".")));
     }
 
     private void setStatus(String name, String what) {

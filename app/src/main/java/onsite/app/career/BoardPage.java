@@ -43,11 +43,10 @@ final class BoardPage {
         this.followUps = board.followUps();
         followUps.forEach(each -> firstFollowUps.putIfAbsent(each.application().id(), each));
         this.usual = house.interview().process();
-        this.companies =
-                house.interview().companies().values().stream()
-                        .map(Company::name)
-                        .sorted()
-                        .toList();
+        this.companies = house.interview().companies().values().stream()
+                .map(Company::name)
+                .sorted()
+                .toList();
     }
 
     /// @param changed the id of the application that the candidate just changed
@@ -55,31 +54,26 @@ final class BoardPage {
         return new BoardView(
                 changed.flatMap(this::changed),
                 board.all().isEmpty() ? Optional.empty() : Optional.of(next()),
-                (int)
-                        board.open()
-                                .map(each -> each.now().stage())
-                                .filter(stage -> stage != Stage.SAVED && stage != Stage.SIGNED)
-                                .count(),
+                (int) board.open()
+                        .map(each -> each.now().stage())
+                        .filter(stage -> stage != Stage.SAVED && stage != Stage.SIGNED)
+                        .count(),
                 Stream.of(Stage.values())
                         .map(this::column)
-                        .filter(each -> each.stage() != Stage.SAVED || !each.cards().isEmpty())
+                        .filter(each ->
+                                each.stage() != Stage.SAVED || !each.cards().isEmpty())
                         .toList(),
                 board.all().stream()
                         .filter(each -> !each.now().isOpen())
-                        .map(each ->
-                                new Ended(
-                                        each.id(),
-                                        each.company()
-                                                + (board.role(each).isEmpty()
-                                                        ? ""
-                                                        : " (" + board.role(each) + ")"),
-                                        new Status(each.now().stage(), each.now().outcome())
-                                                .label(),
-                                        Dates.brief(each.since(), today),
-                                        followUp(each)
-                                                .filter(FollowUp::due)
-                                                .map(FollowUp::brief)
-                                                .orElse("")))
+                        .map(each -> new Ended(
+                                each.id(),
+                                each.company() + (board.role(each).isEmpty() ? "" : " (" + board.role(each) + ")"),
+                                new Status(each.now().stage(), each.now().outcome()).label(),
+                                Dates.brief(each.since(), today),
+                                followUp(each)
+                                        .filter(FollowUp::due)
+                                        .map(FollowUp::brief)
+                                        .orElse("")))
                         .toList(),
                 Odds.of(board.all(), today).stream()
                         .filter(odds -> odds.decided() > 0)
@@ -95,30 +89,25 @@ final class BoardPage {
                 .filter(each -> each.id().equals(id))
                 .filter(each -> !words(each, each.changes().size() - 1).isEmpty())
                 .findFirst()
-                .map(each ->
-                        new BoardView.Changed(
-                                id,
-                                each.changes().getLast().at().toEpochMilli(),
-                                each.company() + ": " + words(each, each.changes().size() - 1),
-                                needsDate(each.now())));
+                .map(each -> new BoardView.Changed(
+                        id,
+                        each.changes().getLast().at().toEpochMilli(),
+                        each.company() + ": " + words(each, each.changes().size() - 1),
+                        needsDate(each.now())));
     }
 
     private static boolean needsDate(Application now) {
-        return now.isOpen()
-                && now.next().isEmpty()
-                && (now.stage().hasInterviews() || now.stage() == Stage.OFFER);
+        return now.isOpen() && now.next().isEmpty() && (now.stage().hasInterviews() || now.stage() == Stage.OFFER);
     }
 
     /// What the candidate did in a change, such as `Checked in`; empty if they only edited details.
     static String words(Tracked application, int index) {
         Change change = application.changes().get(index);
         Application after = change.after();
-        Optional<Application> before =
-                index == 0
-                        ? Optional.empty()
-                        : Optional.of(application.changes().get(index - 1).after());
-        if (before.filter(there -> there.outcome() == after.outcome()).isEmpty()
-                && !after.isOpen()) {
+        Optional<Application> before = index == 0
+                ? Optional.empty()
+                : Optional.of(application.changes().get(index - 1).after());
+        if (before.filter(there -> there.outcome() == after.outcome()).isEmpty() && !after.isOpen()) {
             return after.outcome().label();
         }
         if (change.sent().isPresent()) {
@@ -134,10 +123,9 @@ final class BoardPage {
     private Next next() {
         return followUps.stream()
                 .findFirst()
-                .map(first ->
-                        first.isPressing(today) && first.is(Appointment.Kind.INTERVIEW)
-                                ? interview(first)
-                                : first.due() ? due(first) : upcoming(first))
+                .map(first -> first.isPressing(today) && first.is(Appointment.Kind.INTERVIEW)
+                        ? interview(first)
+                        : first.due() ? due(first) : upcoming(first))
                 .orElseGet(this::nothingPlanned);
     }
 
@@ -189,11 +177,8 @@ final class BoardPage {
         return new Next(
                 "Nothing due today",
                 "",
-                signed.map(each -> "You signed with " + each.company())
-                        .orElse("Apply to another company"),
-                signed.isPresent()
-                        ? "Congratulations!"
-                        : "Aim for 10 or 20 applications, not just one.",
+                signed.map(each -> "You signed with " + each.company()).orElse("Apply to another company"),
+                signed.isPresent() ? "Congratulations!" : "Aim for 10 or 20 applications, not just one.",
                 signed.map(each -> "Open " + each.company()).orElse("Add an application"),
                 signed.map(each -> address(each.id())).orElse("#add"),
                 "",
@@ -204,10 +189,7 @@ final class BoardPage {
     private Next due(FollowUp due) {
         boolean offer = due.application().now().stage() == Stage.OFFER;
         String page = address(due.application().id());
-        String eyebrow =
-                due.isFixed() && !due.on().isBefore(today)
-                        ? due.when(today)
-                        : Dates.due(due.on(), today);
+        String eyebrow = due.isFixed() && !due.on().isBefore(today) ? due.when(today) : Dates.due(due.on(), today);
         boolean answers = due.is(Appointment.Kind.ANSWER);
         return new Next(
                 eyebrow,
@@ -216,12 +198,18 @@ final class BoardPage {
                 due.why(),
                 due.letter().isPresent()
                         ? "Write the email"
-                        : answers ? "Compare your offers" : "Open " + due.application().company(),
-                answers ? "/offers" : due.letter().map(each -> letter(page, each)).orElse(page),
+                        : answers
+                                ? "Compare your offers"
+                                : "Open " + due.application().company(),
+                answers
+                        ? "/offers"
+                        : due.letter().map(each -> letter(page, each)).orElse(page),
                 answers
                         ? "Open " + due.application().company()
                         : due.letter().isPresent()
-                                ? offer ? "See the offer" : "Open " + due.application().company()
+                                ? offer
+                                        ? "See the offer"
+                                        : "Open " + due.application().company()
                                 : "",
                 answers || !offer ? page : "/offers",
                 due.letter().isPresent() ? "letter" : answers ? "offer" : "appointment");
@@ -246,33 +234,28 @@ final class BoardPage {
     private Column column(Stage stage) {
         return new Column(
                 stage,
-                board.open().filter(each -> each.now().stage() == stage).map(this::card).toList());
+                board.open()
+                        .filter(each -> each.now().stage() == stage)
+                        .map(this::card)
+                        .toList());
     }
 
     private Card card(Tracked each) {
         List<FollowUp> all = board.followUps(each);
         Stream<FollowUp> fixed = all.stream().filter(FollowUp::isFixed);
-        Stream<FollowUp> other =
-                all.stream()
-                        .filter(next -> !next.isFixed())
-                        .filter(next -> next.due() || all.stream().noneMatch(FollowUp::isFixed))
-                        .limit(1);
-        List<BoardView.Line> lines =
-                Stream.concat(fixed, other)
-                        .map(next ->
-                                new BoardView.Line(
-                                        next.brief(),
-                                        when(next),
-                                        next.due() || next.isPressing(today)))
-                        .toList();
+        Stream<FollowUp> other = all.stream()
+                .filter(next -> !next.isFixed())
+                .filter(next -> next.due() || all.stream().noneMatch(FollowUp::isFixed))
+                .limit(1);
+        List<BoardView.Line> lines = Stream.concat(fixed, other)
+                .map(next -> new BoardView.Line(next.brief(), when(next), next.due() || next.isPressing(today)))
+                .toList();
         return new Card(
                 each.id(),
                 each.company(),
                 board.role(each),
                 lines.isEmpty() && each.isSilent(today)
-                        ? List.of(
-                                new BoardView.Line(
-                                        "No news since", Dates.brief(each.since(), today), false))
+                        ? List.of(new BoardView.Line("No news since", Dates.brief(each.since(), today), false))
                         : lines,
                 each.now().stage().next());
     }
@@ -280,10 +263,7 @@ final class BoardPage {
     private Chance chance(Odds odds) {
         Stage to = odds.stage().next().orElseThrow();
         return new Chance(
-                odds,
-                to,
-                count(odds.stage())
-                        .flatMap(from -> count(to).map(passed -> (double) passed / from)));
+                odds, to, count(odds.stage()).flatMap(from -> count(to).map(passed -> (double) passed / from)));
     }
 
     /// How many of a usual candidate's applications come this far.

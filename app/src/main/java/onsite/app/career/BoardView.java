@@ -49,8 +49,7 @@ public record BoardView(
 
     /// @param role empty unless the candidate applied to the company more than once
     /// @param lines what comes next, interviews and deadlines first
-    public record Card(
-            String id, String company, String role, List<Line> lines, Optional<Stage> to) {
+    public record Card(String id, String company, String role, List<Line> lines, Optional<Stage> to) {
         public boolean due() {
             return lines.stream().anyMatch(Line::due);
         }
@@ -76,12 +75,11 @@ public record BoardView(
 
         public String words() {
             return own.likely()
-                            .map(likely ->
-                                    "Your real odds are probably between "
-                                            + percent(likely.low())
-                                            + " and "
-                                            + percent(likely.high())
-                                            + ".")
+                            .map(likely -> "Your real odds are probably between "
+                                    + percent(likely.low())
+                                    + " and "
+                                    + percent(likely.high())
+                                    + ".")
                             .orElse("")
                     + typical.map(rate -> " Typical is " + percent(rate) + ".").orElse("");
         }

@@ -9,16 +9,8 @@ import onsite.exercise.Identified;
 
 /// What a column of a table holds, and what job trackers call it.
 public enum Column implements Identified {
-    COMPANY(
-            "Company",
-            "company",
-            "(company|employer|organi[sz]ation)(name)?|companies",
-            "name|firm"),
-    ROLE(
-            "Role",
-            "role",
-            "(job)?(role|position)(title|name|applied(for|to)?)?|job(title|name)",
-            "title|job|name"),
+    COMPANY("Company", "company", "(company|employer|organi[sz]ation)(name)?|companies", "name|firm"),
+    ROLE("Role", "role", "(job)?(role|position)(title|name|applied(for|to)?)?|job(title|name)", "title|job|name"),
     APPLIED(
             "Date applied",
             "on",
@@ -80,7 +72,8 @@ public enum Column implements Identified {
     static Optional<Column> named(String name) {
         String letters = letters(REMARK.matcher(name).replaceFirst(""));
         return Stream.of(values())
-                .filter(each -> !letters.isEmpty() && each.names.matcher(letters).matches())
+                .filter(each ->
+                        !letters.isEmpty() && each.names.matcher(letters).matches())
                 .findFirst();
     }
 
@@ -88,7 +81,8 @@ public enum Column implements Identified {
     static List<Column> vaguelyNamed(String name) {
         String letters = letters(name);
         return Stream.of(values())
-                .filter(each -> !letters.isEmpty() && each.vagueNames.matcher(letters).matches())
+                .filter(each ->
+                        !letters.isEmpty() && each.vagueNames.matcher(letters).matches())
                 .toList();
     }
 

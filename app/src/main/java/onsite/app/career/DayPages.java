@@ -25,8 +25,7 @@ import onsite.exercise.interview.Day;
 
 /// Checklists, a breath, and what went well.
 public final class DayPages implements Routes {
-    private static final Day NOTHING =
-            new Day(List.of(), new Day.Breathing(4, 4, 4, 4, 5), List.of(), List.of());
+    private static final Day NOTHING = new Day(List.of(), new Day.Breathing(4, 4, 4, 4, 5), List.of(), List.of());
 
     private final House house;
 
@@ -43,20 +42,15 @@ public final class DayPages implements Routes {
 
     private void show(Visit visit, Context context, Form form) {
         Board board = ApplicationPages.board(house, visit);
-        var view =
-                new DayView(
-                        house.interview().day().orElse(NOTHING),
-                        nextInterview(board),
-                        board.today(),
-                        wins(visit).current().reversed().stream()
-                                .map(win ->
-                                        new DayView.Noted(
-                                                win.id(),
-                                                win.body().text(),
-                                                Moment.of(
-                                                        win.addedAt(), house.now(), house.zone())))
-                                .toList(),
-                        form);
+        var view = new DayView(
+                house.interview().day().orElse(NOTHING),
+                nextInterview(board),
+                board.today(),
+                wins(visit).current().reversed().stream()
+                        .map(win -> new DayView.Noted(
+                                win.id(), win.body().text(), Moment.of(win.addedAt(), house.now(), house.zone())))
+                        .toList(),
+                form);
         house.show(context, "career/day", "Interview day", Chrome.Section.JOBS, view);
     }
 
@@ -79,11 +73,7 @@ public final class DayPages implements Routes {
             show(visit, context, form);
             return;
         }
-        wins(visit)
-                .put(
-                        SubmissionId.next(house.now(), house.random()).text(),
-                        new Text(text),
-                        house.now());
+        wins(visit).put(SubmissionId.next(house.now(), house.random()).text(), new Text(text), house.now());
         context.redirect("/day#wins", HttpStatus.SEE_OTHER);
     }
 

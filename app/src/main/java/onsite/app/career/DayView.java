@@ -14,8 +14,7 @@ import onsite.exercise.interview.Day;
 /// @param next the candidate's next interview
 /// @param wins the candidate's own, newest first
 /// @param win the form for another one
-public record DayView(
-        Day day, Optional<FollowUp> next, LocalDate today, List<Noted> wins, Form win) {
+public record DayView(Day day, Optional<FollowUp> next, LocalDate today, List<Noted> wins, Form win) {
     public record Noted(String id, String text, Moment at) {}
 
     public String interview() {
@@ -24,21 +23,15 @@ public record DayView(
 
     /// Empty without an interview.
     public String when() {
-        return next.map(each ->
-                        Dates.brief(each.on(), today)
-                                + each.time().map(time -> ", " + time).orElse(""))
+        return next.map(each -> Dates.brief(each.on(), today)
+                        + each.time().map(time -> ", " + time).orElse(""))
                 .orElse("");
     }
 
     public String instructions() {
         Day.Breathing breath = day.breathing();
         return "Breathe in for %s seconds, hold for %s, breathe out for %s, hold for %s. Repeat %s times."
-                .formatted(
-                        breath.in(),
-                        breath.hold(),
-                        breath.out(),
-                        breath.holdEmpty(),
-                        breath.rounds());
+                .formatted(breath.in(), breath.hold(), breath.out(), breath.holdEmpty(), breath.rounds());
     }
 
     /// The first checklist is for the day before, and the second for the morning of the interview.

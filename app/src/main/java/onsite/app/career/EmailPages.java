@@ -48,15 +48,14 @@ public final class EmailPages implements Routes {
         Tracked application = ApplicationPages.application(context, board);
         Letter letter = letter(context);
         String sender = signature(visit).only().map(Text::text).orElse("");
-        var view =
-                new ApplicationView.Writing(
-                        application.id(),
-                        application.company(),
-                        letter,
-                        new Letters(board, sender).write(letter, application),
-                        sender,
-                        name,
-                        Letters.title(letter, application.now()));
+        var view = new ApplicationView.Writing(
+                application.id(),
+                application.company(),
+                letter,
+                new Letters(board, sender).write(letter, application),
+                sender,
+                name,
+                Letters.title(letter, application.now()));
         house.show(context, "career/letter", view.title(), Chrome.Section.JOBS, view);
     }
 
@@ -92,7 +91,6 @@ public final class EmailPages implements Routes {
         }
         signature(visit).put(new Text(form.value("name")), house.now());
         context.redirect(
-                BoardPage.letter(BoardPage.address(context.pathParam("id")), letter(context)),
-                HttpStatus.SEE_OTHER);
+                BoardPage.letter(BoardPage.address(context.pathParam("id")), letter(context)), HttpStatus.SEE_OTHER);
     }
 }

@@ -19,33 +19,23 @@ import onsite.app.text.Csv.Row;
 /// @param header empty if the table has none
 /// @param isHeaderUnsure whether the first row could be a header as well as an application
 /// @param names of the columns, all different
-record Sheet(
-        List<Row> above,
-        Optional<Row> header,
-        boolean isHeaderUnsure,
-        List<String> names,
-        List<Row> rows) {
+record Sheet(List<Row> above, Optional<Row> header, boolean isHeaderUnsure, List<String> names, List<Row> rows) {
 
-    private static final List<Column> USUAL =
-            List.of(Column.COMPANY, Column.ROLE, Column.APPLIED, Column.LINK);
+    private static final List<Column> USUAL = List.of(Column.COMPANY, Column.ROLE, Column.APPLIED, Column.LINK);
     private static final Pattern BLANK = Pattern.compile("(?i)|[-–—↳]|n/a|null");
     private static final Pattern CHECKBOX = Pattern.compile("(?i)yes|no|true|false|[ynx✓✔✅]");
     private static final Pattern DATA =
-            Pattern.compile(
-                    "(?i)[0-9][-/.][0-9]|^[0-9]|^[a-z]{3,9}\\.? [0-9]{1,2}\\b|://|\\.com|day$");
+            Pattern.compile("(?i)[0-9][-/.][0-9]|^[0-9]|^[a-z]{3,9}\\.? [0-9]{1,2}\\b|://|\\.com|day$");
     private static final Pattern TOTAL =
-            Pattern.compile(
-                    "(?i)((grand |sub)?totals?|sum|summe|summary|count|average|gesamt|[a-z]+ rate)"
-                            + "( (applications|applied|companies|jobs|sent))?( ?[:=(].*| [0-9].*)?"
-                            + "|[0-9]+ (applications|companies|jobs|total)\\b.*");
-    private static final Pattern TALLY =
-            Pattern.compile("[0-9 .,%]+|[\\p{L} ]+: ?[0-9]+%?|[0-9]+ [\\p{L} ]+");
+            Pattern.compile("(?i)((grand |sub)?totals?|sum|summe|summary|count|average|gesamt|[a-z]+ rate)"
+                    + "( (applications|applied|companies|jobs|sent))?( ?[:=(].*| [0-9].*)?"
+                    + "|[0-9]+ (applications|companies|jobs|total)\\b.*");
+    private static final Pattern TALLY = Pattern.compile("[0-9 .,%]+|[\\p{L} ]+: ?[0-9]+%?|[0-9]+ [\\p{L} ]+");
 
     /// A heading, a month or a remark, if it's alone on its line.
     private static final Pattern REMARK =
-            Pattern.compile(
-                    "(?is)[#*=-].*|.*:.*|[^\\p{L}]*|(week|q) ?[0-9].*|(january|february|march|april|may"
-                            + "|june|july|august|september|october|november|december)( [0-9]{4})?");
+            Pattern.compile("(?is)[#*=-].*|.*:.*|[^\\p{L}]*|(week|q) ?[0-9].*|(january|february|march|april|may"
+                    + "|june|july|august|september|october|november|december)( [0-9]{4})?");
 
     private static final Pattern RULE = Pattern.compile("(?=.*\\|)(?=.*-)[-:|\\s]+");
     private static final Pattern PIPE = Pattern.compile("(?<!\\\\)\\|");
@@ -57,10 +47,9 @@ record Sheet(
         boolean unsure = false;
         if (head < 0 && all.size() > 1) {
             int first = Math.max(0, indexOf(all, row -> filled(row).count() > 1));
-            unsure =
-                    filled(all.get(first))
-                            .noneMatch(cell ->
-                                    DATA.matcher(cell).find() || Status.read(cell).isPresent());
+            unsure = filled(all.get(first))
+                    .noneMatch(cell ->
+                            DATA.matcher(cell).find() || Status.read(cell).isPresent());
             head = unsure && !isFirstRowData ? first : -1;
         }
         if (head < 0) {
@@ -81,15 +70,15 @@ record Sheet(
         List<String> distinct = new ArrayList<>();
         for (String each : names) {
             String name = each.replaceAll("\\s+", " ");
-            distinct.add(
-                    name.isEmpty() || !seen.add(name) ? "Column " + (distinct.size() + 1) : name);
+            distinct.add(name.isEmpty() || !seen.add(name) ? "Column " + (distinct.size() + 1) : name);
         }
         return distinct;
     }
 
     /// As Markdown, or by the separator that gives the widest header, or else the most cells.
     private static List<Row> split(String text) {
-        List<String> lines = text.replace("\ufeff", "").lines().map(String::strip).toList();
+        List<String> lines =
+                text.replace("\ufeff", "").lines().map(String::strip).toList();
         if (lines.stream().anyMatch(RULE.asMatchPredicate())
                 || lines.stream().allMatch(line -> line.isEmpty() || line.startsWith("|"))) {
             return markdown(lines);
@@ -102,10 +91,9 @@ record Sheet(
                     int columns = head < 0 ? 0 : rows.get(head).cells().size();
                     return new Split(rows, columns, fewestCells(rows), mostCells(rows));
                 })
-                .max(
-                        Comparator.comparingInt(Split::columns)
-                                .thenComparingInt(Split::fewest)
-                                .thenComparingInt(Split::most))
+                .max(Comparator.comparingInt(Split::columns)
+                        .thenComparingInt(Split::fewest)
+                        .thenComparingInt(Split::most))
                 .orElseThrow()
                 .rows();
     }
@@ -115,11 +103,10 @@ record Sheet(
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
-            List<String> cells =
-                    Stream.of(PIPE.split(line.replaceAll("^\\||(?<!\\\\)\\|$", ""), -1))
-                            .map(cell -> cell.replaceAll("\\*\\*|`", "").replace("\\|", "|"))
-                            .map(cell -> cell.replaceAll("<br ?/?>", "\n").strip())
-                            .toList();
+            List<String> cells = Stream.of(PIPE.split(line.replaceAll("^\\||(?<!\\\\)\\|$", ""), -1))
+                    .map(cell -> cell.replaceAll("\\*\\*|`", "").replace("\\|", "|"))
+                    .map(cell -> cell.replaceAll("<br ?/?>", "\n").strip())
+                    .toList();
             if (!RULE.matcher(line).matches() && !cells.stream().allMatch(String::isEmpty)) {
                 boolean isText = !line.contains("|") && !line.startsWith("#");
                 rows.add(new Row(i + 1, isText ? List.of("# " + line) : cells, false));
@@ -148,10 +135,9 @@ record Sheet(
     private static int knownHeader(List<Row> rows) {
         int head = indexOf(rows, row -> filled(row).anyMatch(Sheet::namesCompany));
         if (head >= 0 && !isAnotherHeader(rows.get(head))) {
-            int earlier =
-                    indexOf(
-                            rows.subList(0, head),
-                            row -> filled(row).filter(Sheet::isName).count() > 2);
+            int earlier = indexOf(
+                    rows.subList(0, head),
+                    row -> filled(row).filter(Sheet::isName).count() > 2);
             head = earlier >= 0 ? earlier : head;
         }
         return head >= 0
@@ -160,8 +146,7 @@ record Sheet(
     }
 
     private static boolean namesCompany(String cell) {
-        return cell.chars().noneMatch(Character::isDigit)
-                && Column.named(cell).equals(Optional.of(Column.COMPANY));
+        return cell.chars().noneMatch(Character::isDigit) && Column.named(cell).equals(Optional.of(Column.COMPANY));
     }
 
     /// "Applied" and "Interview" could also be an application's status.
@@ -186,8 +171,7 @@ record Sheet(
                         && cells.getLast().matches("[0-9]{1,3}%?")
                         && Status.read(cells.getFirst()).isPresent())
                 || (cells.stream().anyMatch(TOTAL.asMatchPredicate())
-                        && cells.stream()
-                                .allMatch(TOTAL.asMatchPredicate().or(TALLY.asMatchPredicate())));
+                        && cells.stream().allMatch(TOTAL.asMatchPredicate().or(TALLY.asMatchPredicate())));
     }
 
     /// A status that is alone in the first cell of its row, as in `## Rejected`.
@@ -228,7 +212,8 @@ record Sheet(
 
     /// The stage or outcome that a column of checkboxes or dates is named after, as in "Offer?".
     Optional<String> stage(int column) {
-        String name = names.get(column).replaceAll("(?i)\\?|\\bdate\\b|\\(y/n\\)", "").strip();
+        String name =
+                names.get(column).replaceAll("(?i)\\?|\\bdate\\b|\\(y/n\\)", "").strip();
         return Status.read(name)
                 .filter(status -> !status.equals(Status.APPLIED) && !status.equals(Status.SAVED))
                 .filter(_ -> all(column, CHECKBOX.asMatchPredicate().or(DATA.asPredicate())))
@@ -250,16 +235,13 @@ record Sheet(
         }
         for (int i = 0; i < names.size(); i++) {
             for (Column vague : Column.vaguelyNamed(names.get(i))) {
-                boolean fits =
-                        switch (vague) {
-                            case TIME ->
-                                    columns.contains(Column.INTERVIEW) && !columns.contains(vague);
-                            case STATUS ->
-                                    cells(i).anyMatch(cell -> Status.read(cell).isPresent())
-                                            && !(Column.letters(names.get(i)).equals("response")
-                                                    && columns.contains(vague));
-                            default -> !columns.contains(vague);
-                        };
+                boolean fits = switch (vague) {
+                    case TIME -> columns.contains(Column.INTERVIEW) && !columns.contains(vague);
+                    case STATUS ->
+                        cells(i).anyMatch(cell -> Status.read(cell).isPresent())
+                                && !(Column.letters(names.get(i)).equals("response") && columns.contains(vague));
+                    default -> !columns.contains(vague);
+                };
                 if (fits && columns.get(i) == Column.NOTES) {
                     columns.set(i, vague);
                 }
@@ -286,9 +268,7 @@ record Sheet(
             return Column.STATUS;
         }
         if (named.isDate() && hasCheckboxes(index)) {
-            return named == Column.APPLIED && !has(".*(status|stage)")
-                    ? Column.STATUS
-                    : Column.NOTES;
+            return named == Column.APPLIED && !has(".*(status|stage)") ? Column.STATUS : Column.NOTES;
         }
         return named;
     }

@@ -15,60 +15,54 @@ public record Status(Stage stage, Outcome outcome) {
     static final Status APPLIED = open(Stage.APPLIED);
 
     /// What people can choose from.
-    public static final List<Status> ALL =
-            Stream.of(Outcome.OPEN, Outcome.REJECTED, Outcome.WITHDRAWN)
-                    .flatMap(end -> Stream.of(Stage.values()).map(at -> new Status(at, end)))
-                    .filter(each -> each.outcome == Outcome.OPEN || each.stage != Stage.SIGNED)
-                    .filter(each -> each.outcome != Outcome.REJECTED || each.stage != Stage.SAVED)
-                    .toList();
+    public static final List<Status> ALL = Stream.of(Outcome.OPEN, Outcome.REJECTED, Outcome.WITHDRAWN)
+            .flatMap(end -> Stream.of(Stage.values()).map(at -> new Status(at, end)))
+            .filter(each -> each.outcome == Outcome.OPEN || each.stage != Stage.SIGNED)
+            .filter(each -> each.outcome != Outcome.REJECTED || each.stage != Stage.SAVED)
+            .toList();
 
     private static final String PLANNED = "(scheduled|booked|done|completed?|passed|stage|sent)?";
 
     /// Whole phrases, by their letters. Words such as "Declined", "Closed" and "In progress" are
     /// missing on purpose: people use them for different things.
-    private static final Map<Status, Pattern> PHRASES =
-            Map.of(
-                    SAVED,
-                    phrases(
-                            "saved|wish(list)?|bookmark(ed)?|not(yet)?(applied|started|submitted)(yet)?",
-                            "(ready|need|want|plan|planning|yet)?toapply|applying|todo|interested",
-                            "draft|prospect|researching|considering|planned|backlog|shortlist"),
-                    APPLIED,
-                    phrases(
-                            "applied|(application|resume|cv)?(submitted|sent|received|viewed)",
-                            "(under|in)review|reviewing|underconsideration|pending|followed?up|followup",
-                            "(a?waiting)(for)?(a)?(response|reply|feedback)?|ghosted|active|open",
-                            "no(response|reply|answer)(yet)?|referred"),
-                    open(Stage.SCREEN),
-                    phrases(
-                            "(phone|recruiter|hr|tech|technical|initial|intro|hiringmanager)?"
-                                    + "(screen|screening|call|interview(s|ing|ed)?)"
-                                    + PLANNED,
-                            "(first|second|st|nd|technical)(round)?(interview)?|round",
-                            "(takehome(test|assignment|challenge)?|oa|(online|technical)?assessment"
-                                    + "|coding(challenge|test))"
-                                    + PLANNED),
-                    open(Stage.ONSITE),
-                    phrases(
-                            "((virtual)?onsite|final|loop|panel|superday)(rounds?)?(interviews?)?"
-                                    + PLANNED),
-                    open(Stage.OFFER),
-                    phrases(
-                            "(job|verbal|received|got)?offer(s|ed|received|extended)?|negotiati(ng|on)"),
-                    open(Stage.SIGNED),
-                    phrases("(offer)?(signed|accepted)|(signed|accepted)offer|hired"),
-                    new Status(Stage.APPLIED, Outcome.REJECTED),
-                    phrases(
-                            "(auto)?reject(ed|ions?)?|denied|unsuccessful|nooffer|positionfilled",
-                            "not(selected|movingforward|successful|hired)",
-                            "nolongerunderconsideration"),
-                    new Status(Stage.APPLIED, Outcome.WITHDRAWN),
-                    phrases("(i|application)?withdr(awn|ew|aw)(application)?"),
-                    new Status(Stage.OFFER, Outcome.WITHDRAWN),
-                    phrases("offer(declined|turneddown)|i?(declined|turneddown)(the)?offer"));
+    private static final Map<Status, Pattern> PHRASES = Map.of(
+            SAVED,
+            phrases(
+                    "saved|wish(list)?|bookmark(ed)?|not(yet)?(applied|started|submitted)(yet)?",
+                    "(ready|need|want|plan|planning|yet)?toapply|applying|todo|interested",
+                    "draft|prospect|researching|considering|planned|backlog|shortlist"),
+            APPLIED,
+            phrases(
+                    "applied|(application|resume|cv)?(submitted|sent|received|viewed)",
+                    "(under|in)review|reviewing|underconsideration|pending|followed?up|followup",
+                    "(a?waiting)(for)?(a)?(response|reply|feedback)?|ghosted|active|open",
+                    "no(response|reply|answer)(yet)?|referred"),
+            open(Stage.SCREEN),
+            phrases(
+                    "(phone|recruiter|hr|tech|technical|initial|intro|hiringmanager)?"
+                            + "(screen|screening|call|interview(s|ing|ed)?)"
+                            + PLANNED,
+                    "(first|second|st|nd|technical)(round)?(interview)?|round",
+                    "(takehome(test|assignment|challenge)?|oa|(online|technical)?assessment"
+                            + "|coding(challenge|test))"
+                            + PLANNED),
+            open(Stage.ONSITE),
+            phrases("((virtual)?onsite|final|loop|panel|superday)(rounds?)?(interviews?)?" + PLANNED),
+            open(Stage.OFFER),
+            phrases("(job|verbal|received|got)?offer(s|ed|received|extended)?|negotiati(ng|on)"),
+            open(Stage.SIGNED),
+            phrases("(offer)?(signed|accepted)|(signed|accepted)offer|hired"),
+            new Status(Stage.APPLIED, Outcome.REJECTED),
+            phrases(
+                    "(auto)?reject(ed|ions?)?|denied|unsuccessful|nooffer|positionfilled",
+                    "not(selected|movingforward|successful|hired)",
+                    "nolongerunderconsideration"),
+            new Status(Stage.APPLIED, Outcome.WITHDRAWN),
+            phrases("(i|application)?withdr(awn|ew|aw)(application)?"),
+            new Status(Stage.OFFER, Outcome.WITHDRAWN),
+            phrases("offer(declined|turneddown)|i?(declined|turneddown)(the)?offer"));
 
-    private static final Pattern BETWEEN =
-            Pattern.compile("(?i)[/,;:()>→–—]| - |\\b(after|at|post)\\b");
+    private static final Pattern BETWEEN = Pattern.compile("(?i)[/,;:()>→–—]| - |\\b(after|at|post)\\b");
 
     /// "Interview ❌" is over, but doesn't say who ended it.
     private static final Pattern CROSSED_OUT = Pattern.compile("[❌✗✘✖🚫⛔👎]|~~");
@@ -87,14 +81,13 @@ public record Status(Stage stage, Outcome outcome) {
             return Optional.empty();
         }
         return phrase(text)
-                .or(() ->
-                        BETWEEN.splitAsStream(text)
-                                .filter(part -> !Column.letters(part).isEmpty())
-                                .map(Status::phrase)
-                                .reduce((one, other) -> one.flatMap(a -> other.flatMap(a::and)))
-                                .flatMap(status -> status))
-                .filter(status ->
-                        status.outcome != Outcome.OPEN || !CROSSED_OUT.matcher(text).find());
+                .or(() -> BETWEEN.splitAsStream(text)
+                        .filter(part -> !Column.letters(part).isEmpty())
+                        .map(Status::phrase)
+                        .reduce((one, other) -> one.flatMap(a -> other.flatMap(a::and)))
+                        .flatMap(status -> status))
+                .filter(status -> status.outcome != Outcome.OPEN
+                        || !CROSSED_OUT.matcher(text).find());
     }
 
     private static Optional<Status> phrase(String text) {
@@ -110,11 +103,9 @@ public record Status(Stage stage, Outcome outcome) {
         Outcome end = outcome == Outcome.OPEN ? other.outcome : outcome;
         boolean contradicts = other.outcome != Outcome.OPEN && other.outcome != end;
         // "Offer, rejected" doesn't say by whom, and "Saved, active" not whether it was sent.
-        boolean unclear =
-                (end == Outcome.REJECTED && furthest == Stage.OFFER)
-                        || (stage == Stage.SAVED) != (other.stage == Stage.SAVED);
-        return Optional.of(new Status(furthest, end))
-                .filter(both -> !contradicts && !unclear && ALL.contains(both));
+        boolean unclear = (end == Outcome.REJECTED && furthest == Stage.OFFER)
+                || (stage == Stage.SAVED) != (other.stage == Stage.SAVED);
+        return Optional.of(new Status(furthest, end)).filter(both -> !contradicts && !unclear && ALL.contains(both));
     }
 
     static Optional<Status> withId(String id) {
@@ -137,7 +128,7 @@ public record Status(Stage stage, Outcome outcome) {
             case SAVED -> "Closed without applying";
             case APPLIED -> outcome.label() + " after applying";
             case SCREEN, ONSITE, OFFER, SIGNED ->
-                    outcome.label() + " after " + stage.label().toLowerCase(Locale.ROOT);
+                outcome.label() + " after " + stage.label().toLowerCase(Locale.ROOT);
         };
     }
 }

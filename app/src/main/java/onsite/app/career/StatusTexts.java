@@ -22,16 +22,17 @@ final class StatusTexts {
     private final NavigableMap<Integer, String> sections = new TreeMap<>();
 
     StatusTexts(Sheet sheet, List<Column> columns) {
-        this.parts =
-                IntStream.range(0, columns.size())
-                        .filter(i -> columns.get(i) == Column.STATUS)
-                        .mapToObj(i -> part(sheet, i))
-                        .toList();
+        this.parts = IntStream.range(0, columns.size())
+                .filter(i -> columns.get(i) == Column.STATUS)
+                .mapToObj(i -> part(sheet, i))
+                .toList();
         // A title alone, such as "Interviews", isn't a section.
         if (parts.isEmpty()
-                && sheet.rows().stream().anyMatch(row -> Sheet.statusHeading(row).isPresent())) {
+                && sheet.rows().stream()
+                        .anyMatch(row -> Sheet.statusHeading(row).isPresent())) {
             String status = "";
-            for (Row row : Stream.concat(sheet.above().stream(), sheet.rows().stream()).toList()) {
+            for (Row row :
+                    Stream.concat(sheet.above().stream(), sheet.rows().stream()).toList()) {
                 if (Sheet.isSummary(row)) {
                     status = Sheet.statusHeading(row).orElse(status);
                     sections.put(row.line(), status);

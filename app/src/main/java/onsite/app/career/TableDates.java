@@ -18,15 +18,11 @@ import onsite.exercise.Identified;
 ///
 /// @param order empty if nothing settles it
 record TableDates(Optional<Order> order, LocalDate today) {
-    private static final Pattern NUMERIC =
-            Pattern.compile("([0-9]{1,2})[/-]([0-9]{1,2})(?:[/-]([0-9]{4}|[0-9]{2}))?");
-    private static final Pattern STAMP =
-            Pattern.compile(
-                    "(?i)(.{3,40}?)(?:T|,? (?:at )?)"
-                            + "([0-9]{1,2}(?::[0-9]{2}(?::[0-9.]{2,12})?(?: ?[ap]m)?| ?[ap]m))"
-                            + " ?(\\(?(?:z|utc|[a-z]{1,3}t)?(?:[-+][0-9:]{1,5})?\\)?)(?: → .*)?");
-    private static final Pattern RELATIVE =
-            Pattern.compile("(?i)[^0-9]*|.*\\b(day|week|month)s?\\b.*");
+    private static final Pattern NUMERIC = Pattern.compile("([0-9]{1,2})[/-]([0-9]{1,2})(?:[/-]([0-9]{4}|[0-9]{2}))?");
+    private static final Pattern STAMP = Pattern.compile("(?i)(.{3,40}?)(?:T|,? (?:at )?)"
+            + "([0-9]{1,2}(?::[0-9]{2}(?::[0-9.]{2,12})?(?: ?[ap]m)?| ?[ap]m))"
+            + " ?(\\(?(?:z|utc|[a-z]{1,3}t)?(?:[-+][0-9:]{1,5})?\\)?)(?: → .*)?");
+    private static final Pattern RELATIVE = Pattern.compile("(?i)[^0-9]*|.*\\b(day|week|month)s?\\b.*");
 
     /// A date without a year that comes out further ahead than this may be a past one.
     private static final int AHEAD_MONTHS = 9;
@@ -48,7 +44,8 @@ record TableDates(Optional<Order> order, LocalDate today) {
                 return new Stamp(text.replaceFirst(" → .*", ""), "", false);
             }
             String time = parts.group(2).matches("[0:.]+") ? "" : parts.group(2);
-            return new Stamp(parts.group(1), time, !time.isEmpty() && !parts.group(3).isEmpty());
+            return new Stamp(
+                    parts.group(1), time, !time.isEmpty() && !parts.group(3).isEmpty());
         }
     }
 
@@ -97,13 +94,7 @@ record TableDates(Optional<Order> order, LocalDate today) {
         String year = parts.group(3);
         return year == null
                 ? Month.of(month).name().toLowerCase(Locale.ROOT) + " " + ofMonth
-                : String.format(
-                        Locale.ROOT,
-                        "%s%s-%02d-%02d",
-                        year.length() == 2 ? "20" : "",
-                        year,
-                        month,
-                        ofMonth);
+                : String.format(Locale.ROOT, "%s%s-%02d-%02d", year.length() == 2 ? "20" : "", year, month, ofMonth);
     }
 
     /// A date that follows the application: `Dec 10` is the first December 10 from then on.
@@ -111,18 +102,15 @@ record TableDates(Optional<Order> order, LocalDate today) {
         if (RELATIVE.matcher(day).matches()) {
             return Typed.date(day, today);
         }
-        return Typed.date(day, applied)
-                .then(date -> {
-                    LocalDate before = date.minusYears(1);
-                    return date.isAfter(applied.plusMonths(AHEAD_MONTHS))
-                                    && Typed.pastDate(day, applied)
-                                            .found()
-                                            .equals(Optional.of(before))
-                            ? Reading.ask(
-                                    "Which year is " + Wording.quoted(day) + " in?",
-                                    Choice.of(before.toString()),
-                                    Choice.of(date.toString()))
-                            : Reading.of(date);
-                });
+        return Typed.date(day, applied).then(date -> {
+            LocalDate before = date.minusYears(1);
+            return date.isAfter(applied.plusMonths(AHEAD_MONTHS))
+                            && Typed.pastDate(day, applied).found().equals(Optional.of(before))
+                    ? Reading.ask(
+                            "Which year is " + Wording.quoted(day) + " in?",
+                            Choice.of(before.toString()),
+                            Choice.of(date.toString()))
+                    : Reading.of(date);
+        });
     }
 }

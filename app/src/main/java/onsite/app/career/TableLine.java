@@ -20,8 +20,7 @@ import onsite.career.typed.Typed;
 /// One row of a table, read like the form of an application.
 final class TableLine {
     /// Markdown's `[text](address)`, and Notion's `text (address)`.
-    private static final Pattern LINKED =
-            Pattern.compile("\\[?([^\\[\\]]{1,200}?)(?:\\]| )\\((https?://\\S+)\\)");
+    private static final Pattern LINKED = Pattern.compile("\\[?([^\\[\\]]{1,200}?)(?:\\]| )\\((https?://\\S+)\\)");
 
     private final TableDates dates;
     private final int line;
@@ -44,8 +43,7 @@ final class TableLine {
             }
         }
         values.put("notes", String.join("\n", notes));
-        if (values.getOrDefault("contact", "").matches("[^\\s@]+@[^\\s@]+")
-                && !values.containsKey("email")) {
+        if (values.getOrDefault("contact", "").matches("[^\\s@]+@[^\\s@]+") && !values.containsKey("email")) {
             // Emails greet the contact by name.
             values.put("email", values.remove("contact"));
         }
@@ -61,8 +59,7 @@ final class TableLine {
     /// A placeholder for an appointment, or a status with a date or a number that would be lost.
     private static boolean isNote(Column column, String cell) {
         return switch (column) {
-            case INTERVIEW, TIME, DEADLINE ->
-                    cell.matches("(?i)tb[acd]|none|no|not yet|pending|\\?+");
+            case INTERVIEW, TIME, DEADLINE -> cell.matches("(?i)tb[acd]|none|no|not yet|pending|\\?+");
             case STATUS -> cell.chars().anyMatch(Character::isDigit);
             default -> false;
         };
@@ -80,11 +77,9 @@ final class TableLine {
                 }
             }
             case LINK ->
-                    ApplicationForm.link(isLinked ? linked.group(2) : cell.replaceAll("^<|>$", ""))
-                            .found()
-                            .ifPresentOrElse(
-                                    link -> values.put("link", link),
-                                    () -> notes.add(name + ": " + cell));
+                ApplicationForm.link(isLinked ? linked.group(2) : cell.replaceAll("^<|>$", ""))
+                        .found()
+                        .ifPresentOrElse(link -> values.put("link", link), () -> notes.add(name + ": " + cell));
             case INTERVIEW -> {
                 values.put("date", dates.day(cell));
                 var stamp = TableDates.Stamp.of(cell);
@@ -96,11 +91,7 @@ final class TableLine {
             }
             case APPLIED, STATUS_DATE, DEADLINE -> values.put(column.field(), dates.day(cell));
             case EMAIL, TIME -> values.put(column.field(), cell);
-            case NOTES ->
-                    notes.add(
-                            Column.named(name).equals(Optional.of(column))
-                                    ? cell
-                                    : name + ": " + cell);
+            case NOTES -> notes.add(Column.named(name).equals(Optional.of(column)) ? cell : name + ": " + cell);
             case STATUS, SKIP -> {}
         }
     }
@@ -116,17 +107,14 @@ final class TableLine {
         LocalDate on = ApplicationForm.typed(values).pastDay(today).orElse(today);
         Map<String, Reading<LocalDate>> later = new HashMap<>();
         for (String field : List.of("date", "date2")) {
-            Optional.ofNullable(values.get(field))
-                    .ifPresent(day -> later.put(field, dates.after(on, day)));
+            Optional.ofNullable(values.get(field)).ifPresent(day -> later.put(field, dates.after(on, day)));
         }
-        later.forEach(
-                (field, day) -> day.found().ifPresent(it -> values.put(field, it.toString())));
+        later.forEach((field, day) -> day.found().ifPresent(it -> values.put(field, it.toString())));
         ApplicationForm form = ApplicationForm.typed(values);
         form.pastDay(today);
         later.forEach(form::accept);
-        Optional<LocalDate> since =
-                form.read("since", text -> Typed.pastDate(text, today))
-                        .filter(day -> !day.isAfter(today) && (!hasDate || !day.isBefore(on)));
+        Optional<LocalDate> since = form.read("since", text -> Typed.pastDate(text, today))
+                .filter(day -> !day.isAfter(today) && (!hasDate || !day.isBefore(on)));
         Application start = Application.to("", "").at(status.stage()).ended(status.outcome());
         Optional<Application> read = form.read(start, today);
         List.of("company", "date", "time", "notes").forEach(it -> names.putIfAbsent(it, it));

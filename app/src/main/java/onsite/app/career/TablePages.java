@@ -29,8 +29,7 @@ public final class TablePages implements Routes {
     private static final String STATUS = "status:";
 
     /// A form spells a byte with up to three characters.
-    private static final int FORM_BYTES_MAX =
-            3 * (int) ApplicationTable.SIZE.bytes() + Body.BYTES_MAX;
+    private static final int FORM_BYTES_MAX = 3 * (int) ApplicationTable.SIZE.bytes() + Body.BYTES_MAX;
 
     private final House house;
 
@@ -41,8 +40,7 @@ public final class TablePages implements Routes {
     /// @param read the preview of `table`
     /// @param isOutdated whether the person wanted to add something other than their last preview
     /// @param done what was added, in sentences
-    public record View(
-            String table, Optional<ApplicationTable> read, boolean isOutdated, List<String> done) {
+    public record View(String table, Optional<ApplicationTable> read, boolean isOutdated, List<String> done) {
         /// Changes with what would be added.
         public String fingerprint() {
             return read.map(TablePages::fingerprint).orElse("");
@@ -55,8 +53,7 @@ public final class TablePages implements Routes {
 
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.get(
-                PATH, context -> show(context, new View("", Optional.empty(), false, List.of())));
+        routes.get(PATH, context -> show(context, new View("", Optional.empty(), false, List.of())));
         routes.post(PATH, this::read);
     }
 
@@ -69,14 +66,10 @@ public final class TablePages implements Routes {
     private void read(Context context) {
         Map<String, String> form = form(context);
         String text = form.getOrDefault("table", "");
-        var table =
-                new ApplicationTable(
-                        text, corrections(form), LocalDate.ofInstant(house.now(), house.zone()));
+        var table = new ApplicationTable(text, corrections(form), LocalDate.ofInstant(house.now(), house.zone()));
         boolean clear = table.refusal().isEmpty() && table.problems().isEmpty();
         boolean fromPage = form.containsKey("preview") || form.containsKey("add");
-        if (fromPage
-                ? table.refusal().isEmpty() && fingerprint(table).equals(form.get("add"))
-                : clear) {
+        if (fromPage ? table.refusal().isEmpty() && fingerprint(table).equals(form.get("add")) : clear) {
             List<String> done = new ArrayList<>(added(table, house.visit(context)));
             table.problems().forEach(problem -> done.add("Not added. " + problem));
             show(context, new View(clear ? "" : text, Optional.empty(), false, done));
@@ -103,8 +96,7 @@ public final class TablePages implements Routes {
             throw new Refusal(400, "Nothing was added", "The form has a % that isn't encoded.");
         } catch (Refusal e) {
             throw e.problem().status() == 413
-                    ? new Refusal(
-                            413, "Nothing was added", ApplicationTable.SIZE.refusal("This text"))
+                    ? new Refusal(413, "Nothing was added", ApplicationTable.SIZE.refusal("This text"))
                     : e;
         }
         return form;
@@ -112,8 +104,7 @@ public final class TablePages implements Routes {
 
     private static Corrections corrections(Map<String, String> form) {
         var corrections = new Corrections();
-        Identified.of(TableDates.Order.class, form.getOrDefault("order", ""))
-                .ifPresent(corrections::order);
+        Identified.of(TableDates.Order.class, form.getOrDefault("order", "")).ifPresent(corrections::order);
         if ("no".equals(form.get("header"))) {
             corrections.firstRowIsData();
         }

@@ -28,19 +28,17 @@ public final class CodeReviews implements Feature {
     static final String KIND = Exercises.REVIEWS;
     static final int MINUTES = 10;
 
-    static final Exercise THREADS =
-            exercise(
-                    "threads",
-                    "Review five concurrent classes",
-                    "It works on one thread. Does it work on two?",
-                    "Five classes claim to be thread-safe. Which would you merge?");
+    static final Exercise THREADS = exercise(
+            "threads",
+            "Review five concurrent classes",
+            "It works on one thread. Does it work on two?",
+            "Five classes claim to be thread-safe. Which would you merge?");
 
-    private static final Exercise PROBLEMS =
-            exercise(
-                    "problems",
-                    "Review five solutions",
-                    "It passes the examples. Is it done?",
-                    "Five solutions pass their examples. Which would you merge?");
+    private static final Exercise PROBLEMS = exercise(
+            "problems",
+            "Review five solutions",
+            "It passes the examples. Is it done?",
+            "Five solutions pass their examples. Which would you merge?");
 
     private final LazyContent<Pool> problems =
             new LazyContent<>(content -> Pool.ofProblems(content.catalog(), content.root()));
@@ -66,16 +64,12 @@ public final class CodeReviews implements Feature {
     public Shelf shelf(Content content, Journal journal) {
         // A content folder without the list has nothing to review.
         List<Exercise> rounds =
-                Files.exists(content.root().resolve(Pool.FILE))
-                        ? List.of(PROBLEMS, THREADS)
-                        : List.of();
-        return new Shelf(KIND, "Code reviews", () -> rounds)
-                .listed(Listing.REVIEWS.inChapter("Code reviews"));
+                Files.exists(content.root().resolve(Pool.FILE)) ? List.of(PROBLEMS, THREADS) : List.of();
+        return new Shelf(KIND, "Code reviews", () -> rounds).listed(Listing.REVIEWS.inChapter("Code reviews"));
     }
 
     @Override
     public Routes pages(House house) {
-        return new ReviewPages(
-                house, () -> problems.of(house.content()), () -> katas.of(house.content()));
+        return new ReviewPages(house, () -> problems.of(house.content()), () -> katas.of(house.content()));
     }
 }

@@ -42,10 +42,9 @@ public final class ListReviewsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         Content content = surroundings.everything();
-        List<Problem> problems =
-                content.catalog().problems().values().stream()
-                        .filter(it -> slugs.isEmpty() || slugs.contains(it.slug().text()))
-                        .toList();
+        List<Problem> problems = content.catalog().problems().values().stream()
+                .filter(it -> slugs.isEmpty() || slugs.contains(it.slug().text()))
+                .toList();
         for (String slug : slugs) {
             if (problems.stream().noneMatch(it -> it.slug().text().equals(slug))) {
                 throw new BadInput("There's no problem called " + Wording.quoted(slug) + ".");
@@ -63,20 +62,17 @@ public final class ListReviewsCommand implements Callable<Integer> {
         return Exit.DONE;
     }
 
-    private void list(Judge judge, Problem problem, SortedMap<String, String> rows)
-            throws InterruptedException {
+    private void list(Judge judge, Problem problem, SortedMap<String, String> rows) throws InterruptedException {
         Map<String, String> known = Map.copyOf(rows);
         rows.keySet().removeIf(key -> key.startsWith(problem.id().text() + "/"));
         int before = rows.size();
-        List<Specimen> flawed =
-                ReviewRule.readable(problem).stream().filter(it -> it.flaw() != Flaw.NONE).toList();
+        List<Specimen> flawed = ReviewRule.readable(problem).stream()
+                .filter(it -> it.flaw() != Flaw.NONE)
+                .toList();
         for (Specimen each : flawed) {
             ReviewRule.evidence(judge, problem, each, Optional.ofNullable(known.get(each.key())))
                     .ifPresent(it -> rows.put(each.key(), it));
         }
-        surroundings
-                .terminal()
-                .out()
-                .printf("%s: %d of %d%n", problem.slug(), rows.size() - before, flawed.size());
+        surroundings.terminal().out().printf("%s: %d of %d%n", problem.slug(), rows.size() - before, flawed.size());
     }
 }

@@ -64,15 +64,8 @@ record Pool(List<Specimen> programs) {
             for (Specimen it : ReviewRule.readable(problem)) {
                 if (it.flaw() == Flaw.NONE || listed.containsKey(it.key())) {
                     String evidence = listed.getOrDefault(it.key(), "");
-                    all.add(
-                            new Specimen(
-                                    it.exercise(),
-                                    it.name(),
-                                    it.language(),
-                                    it.source(),
-                                    it.flaw(),
-                                    it.about(),
-                                    evidence));
+                    all.add(new Specimen(
+                            it.exercise(), it.name(), it.language(), it.source(), it.flaw(), it.about(), evidence));
                 }
             }
         }
@@ -95,15 +88,14 @@ record Pool(List<Specimen> programs) {
 
     private static Optional<Specimen> version(Kata kata, Kata.Version version, Flaw flaw) {
         Uncommented code = Uncommented.of(version.source(), kata.language());
-        return Optional.of(
-                        new Specimen(
-                                new ExerciseId(Exercises.KATA, kata.slug()),
-                                Integer.toHexString(code.source().hashCode()),
-                                kata.language(),
-                                code.source(),
-                                flaw,
-                                flaw == Flaw.NONE ? "" : version.about(),
-                                ""))
+        return Optional.of(new Specimen(
+                        new ExerciseId(Exercises.KATA, kata.slug()),
+                        Integer.toHexString(code.source().hashCode()),
+                        kata.language(),
+                        code.source(),
+                        flaw,
+                        flaw == Flaw.NONE ? "" : version.about(),
+                        ""))
                 .filter(_ -> code.lines() <= KATA_LINES_MAX);
     }
 
@@ -112,33 +104,26 @@ record Pool(List<Specimen> programs) {
     ///
     /// @param seen keys of programs from earlier rounds, which come last
     /// @param familiar exercises whose statement the candidate needn't read, which come first
-    List<Specimen> draw(
-            Language language,
-            Set<String> seen,
-            Predicate<ExerciseId> familiar,
-            RandomGenerator random) {
-        var left =
-                new ArrayList<>(programs.stream().filter(it -> it.language() == language).toList());
+    List<Specimen> draw(Language language, Set<String> seen, Predicate<ExerciseId> familiar, RandomGenerator random) {
+        var left = new ArrayList<>(
+                programs.stream().filter(it -> it.language() == language).toList());
         Collections.shuffle(left, random);
         // If one exercise only had right programs, its name would give the answer away.
-        Set<ExerciseId> flawed =
-                left.stream()
-                        .filter(it -> it.flaw() != Flaw.NONE)
-                        .map(Specimen::exercise)
-                        .collect(Collectors.toSet());
+        Set<ExerciseId> flawed = left.stream()
+                .filter(it -> it.flaw() != Flaw.NONE)
+                .map(Specimen::exercise)
+                .collect(Collectors.toSet());
         left.removeIf(it -> !flawed.contains(it.exercise()));
-        left.sort(
-                Comparator.comparing((Specimen it) -> seen.contains(it.key()))
-                        .thenComparing(it -> !familiar.test(it.exercise())));
+        left.sort(Comparator.comparing((Specimen it) -> seen.contains(it.key()))
+                .thenComparing(it -> !familiar.test(it.exercise())));
         List<Specimen> round = new ArrayList<>();
         while (round.size() < ROUND && !left.isEmpty()) {
             long right = round.stream().filter(it -> it.flaw() == Flaw.NONE).count();
             boolean wantsRight = random.nextInt(3) == 0 && right < RIGHT_MAX;
-            Specimen next =
-                    left.stream()
-                            .filter(it -> (it.flaw() == Flaw.NONE) == wantsRight)
-                            .findFirst()
-                            .orElse(left.getFirst());
+            Specimen next = left.stream()
+                    .filter(it -> (it.flaw() == Flaw.NONE) == wantsRight)
+                    .findFirst()
+                    .orElse(left.getFirst());
             round.add(next);
             left.removeIf(it -> it.exercise().equals(next.exercise()));
         }

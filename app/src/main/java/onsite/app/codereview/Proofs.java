@@ -88,9 +88,7 @@ record Proofs(Specimen program, Grader grader) {
             run.failure()
                     .flatMap(Failure::smallest)
                     .ifPresent(it ->
-                            fields.put(
-                                    "input",
-                                    Notation.showInput(problem.get().signature(), it.input())));
+                            fields.put("input", Notation.showInput(problem.get().signature(), it.input())));
         }
         return fields;
     }
@@ -98,19 +96,16 @@ record Proofs(Specimen program, Grader grader) {
     /// @return `message`; for a kata also `bug` and `order`
     private static Map<String, String> failure(Judgement run) {
         return run.failure()
-                .map(it ->
-                        Map.of(
-                                "message", it.firstMessage(),
-                                "bug", it.test(),
-                                "order", it.input().orElse("")))
+                .map(it -> Map.of(
+                        "message", it.firstMessage(),
+                        "bug", it.test(),
+                        "order", it.input().orElse("")))
                 .orElse(Map.of());
     }
 
     private Judgement judged(String source, Scope scope) {
         try {
-            Judgement run =
-                    new StallGuard(grader, Clock.systemUTC())
-                            .grade(program.with(source), scope, Progress.NONE);
+            Judgement run = new StallGuard(grader, Clock.systemUTC()).grade(program.with(source), scope, Progress.NONE);
             if (run.verdict() == Verdict.JUDGE_ERROR) {
                 throw unavailable(run);
             }

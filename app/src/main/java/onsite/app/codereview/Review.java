@@ -144,17 +144,17 @@ public final class Review {
         return switch (program.flaw()) {
             case NONE -> said == Claim.MERGE ? Outcome.MERGED : Outcome.ACCUSED;
             case WRONG ->
-                    switch (said) {
-                        case WRONG -> Outcome.CAUGHT;
-                        case SUSPECT -> Outcome.UNPROVEN;
-                        case MERGE, SLOW -> Outcome.MISSED;
-                    };
+                switch (said) {
+                    case WRONG -> Outcome.CAUGHT;
+                    case SUSPECT -> Outcome.UNPROVEN;
+                    case MERGE, SLOW -> Outcome.MISSED;
+                };
             case SLOW ->
-                    said != Claim.SLOW
-                            ? Outcome.MISSED
-                            : degree(shown("growth")).equals(degree(program.evidence()))
-                                    ? Outcome.CAUGHT
-                                    : Outcome.UNPROVEN;
+                said != Claim.SLOW
+                        ? Outcome.MISSED
+                        : degree(shown("growth")).equals(degree(program.evidence()))
+                                ? Outcome.CAUGHT
+                                : Outcome.UNPROVEN;
         };
     }
 
@@ -174,12 +174,8 @@ public final class Review {
         }
         if (program.flaw() == Flaw.SLOW) {
             return "We measured O(%s), and O(%s) is possible. %s"
-                    .formatted(
-                            Words.growth(program.evidence()),
-                            Words.growth(shown("best")),
-                            program.about());
+                    .formatted(Words.growth(program.evidence()), Words.growth(shown("best")), program.about());
         }
-        return (claim.equals(Optional.of(Claim.SLOW)) ? "Fast or not, it's wrong. " : "")
-                + program.about();
+        return (claim.equals(Optional.of(Claim.SLOW)) ? "Fast or not, it's wrong. " : "") + program.about();
     }
 }

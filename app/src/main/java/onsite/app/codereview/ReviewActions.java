@@ -53,31 +53,21 @@ final class ReviewActions {
     ///
     /// @param form is shown again, with what was typed, if the action refuses it
     private void add(RoutesConfig routes, String path, String form, Action action) {
-        routes.post(
-                path,
-                context -> {
-                    Visit visit = house.visit(context);
-                    ReviewRound round = ReviewPages.round(visit, context);
-                    boolean isCurrent =
-                            Forms.field(context, "number").equals(String.valueOf(round.number()));
-                    try {
-                        String open =
-                                round.current()
-                                        .filter(_ -> isCurrent)
-                                        .map(it -> action.act(new Turn(context, visit, round, it)))
-                                        .orElse("");
-                        context.redirect(
-                                round.address() + (open.isEmpty() ? "" : "?open=" + open),
-                                HttpStatus.SEE_OTHER);
-                    } catch (Refusal refusal) {
-                        pages.show(
-                                context,
-                                form,
-                                Forms.field(context, "text"),
-                                String.valueOf(refusal.getMessage()));
-                        context.status(HttpStatus.UNPROCESSABLE_CONTENT);
-                    }
-                });
+        routes.post(path, context -> {
+            Visit visit = house.visit(context);
+            ReviewRound round = ReviewPages.round(visit, context);
+            boolean isCurrent = Forms.field(context, "number").equals(String.valueOf(round.number()));
+            try {
+                String open = round.current()
+                        .filter(_ -> isCurrent)
+                        .map(it -> action.act(new Turn(context, visit, round, it)))
+                        .orElse("");
+                context.redirect(round.address() + (open.isEmpty() ? "" : "?open=" + open), HttpStatus.SEE_OTHER);
+            } catch (Refusal refusal) {
+                pages.show(context, form, Forms.field(context, "text"), String.valueOf(refusal.getMessage()));
+                context.status(HttpStatus.UNPROCESSABLE_CONTENT);
+            }
+        });
     }
 
     private void add(Turn turn, Step step, Map<String, String> fields) {
@@ -100,19 +90,15 @@ final class ReviewActions {
     private String answer(Turn turn) {
         Optional<Problem> problem = problem(turn);
         // Only an input or a fix proves that a program is wrong.
-        Claim claim =
-                Identified.of(Claim.class, Forms.field(turn.context(), "claim"))
-                        .filter(it -> it != (problem.isEmpty() ? Claim.SLOW : Claim.WRONG))
-                        .map(it -> it == Claim.WRONG ? Claim.SUSPECT : it)
-                        .orElseThrow(() ->
-                                new Refusal(422, "No such answer", "Choose one of the answers."));
+        Claim claim = Identified.of(Claim.class, Forms.field(turn.context(), "claim"))
+                .filter(it -> it != (problem.isEmpty() ? Claim.SLOW : Claim.WRONG))
+                .map(it -> it == Claim.WRONG ? Claim.SUSPECT : it)
+                .orElseThrow(() -> new Refusal(422, "No such answer", "Choose one of the answers."));
         if (turn.review().outcome().isEmpty()) {
             var fields = new HashMap<>(proofs(turn).ofFlaw(problem));
             if (claim == Claim.SLOW) {
-                Growth growth =
-                        Growth.of(Forms.field(turn.context(), "growth"))
-                                .orElseThrow(() ->
-                                        new Refusal(422, "No growth", "Say how its time grows."));
+                Growth growth = Growth.of(Forms.field(turn.context(), "growth"))
+                        .orElseThrow(() -> new Refusal(422, "No growth", "Say how its time grows."));
                 fields.put("growth", growth.notation());
             }
             answer(turn, claim, fields);
@@ -186,19 +172,13 @@ final class ReviewActions {
                 .leave(
                         over.begun("round"),
                         over.address(),
-                        new RoundItem.Result(
-                                over.points(), over.vote(), String.join(" ", over.headline())));
+                        new RoundItem.Result(over.points(), over.vote(), String.join(" ", over.headline())));
         if (over.vote().isPresent()) {
-            Duration spent =
-                    Duration.ofMinutes(Math.clamp(over.used().toMinutes(), 1, MINUTES_MAX));
+            Duration spent = Duration.ofMinutes(Math.clamp(over.used().toMinutes(), 1, MINUTES_MAX));
             visit.journal()
                     .done()
-                    .add(
-                            Done.rated(
-                                    ReviewPages.exercise(visit, turn.context()).id(),
-                                    over.rating(),
-                                    spent,
-                                    house.now()));
+                    .add(Done.rated(
+                            ReviewPages.exercise(visit, turn.context()).id(), over.rating(), spent, house.now()));
         }
         return "";
     }

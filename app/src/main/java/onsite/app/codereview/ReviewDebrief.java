@@ -12,8 +12,7 @@ import onsite.exercise.Exercise;
 /// What candidates read after a round of reviews.
 ///
 /// @param onward where the mock round goes on; empty if there's nothing more to it
-public record ReviewDebrief(
-        DebriefView shared, List<Named> reviews, Optional<String> onward, Optional<NextStep> next) {
+public record ReviewDebrief(DebriefView shared, List<Named> reviews, Optional<String> onward, Optional<NextStep> next) {
 
     public record Named(String name, Review review) {}
 
@@ -22,40 +21,29 @@ public record ReviewDebrief(
     }
 
     static ReviewDebrief of(
-            ReviewRound round,
-            Exercise exercise,
-            Exercises all,
-            Optional<String> onward,
-            Optional<NextStep> next) {
-        List<Named> reviews =
-                round.answered().stream()
-                        .map(it -> new Named(all.name(it.program().exercise()), it))
-                        .toList();
-        var shared =
-                new DebriefView(
-                        exercise.name(),
-                        round.headline(),
-                        Optional.empty(),
-                        round.begun("round").isEmpty()
-                                ? round.good() + " of " + round.reviews().size() + " right"
-                                : DebriefView.result(round.points(), round.vote()),
-                        "",
-                        reviews.stream().map(ReviewDebrief::row).toList(),
-                        List.of(
-                                new DebriefView.Link(
-                                        "Review five more", Exercises.address(exercise.id()), "")));
+            ReviewRound round, Exercise exercise, Exercises all, Optional<String> onward, Optional<NextStep> next) {
+        List<Named> reviews = round.answered().stream()
+                .map(it -> new Named(all.name(it.program().exercise()), it))
+                .toList();
+        var shared = new DebriefView(
+                exercise.name(),
+                round.headline(),
+                Optional.empty(),
+                round.begun("round").isEmpty()
+                        ? round.good() + " of " + round.reviews().size() + " right"
+                        : DebriefView.result(round.points(), round.vote()),
+                "",
+                reviews.stream().map(ReviewDebrief::row).toList(),
+                List.of(new DebriefView.Link("Review five more", Exercises.address(exercise.id()), "")));
         return new ReviewDebrief(shared, reviews, onward, next);
     }
 
     private static DebriefView.Row row(Named named) {
         Review review = named.review();
         Outcome outcome = review.outcome().orElseThrow();
-        String repair =
-                review.isRepaired()
-                        ? "\nYour repair changed "
-                                + Words.count(review.changedLines(), "line", "lines")
-                                + "."
-                        : "";
+        String repair = review.isRepaired()
+                ? "\nYour repair changed " + Words.count(review.changedLines(), "line", "lines") + "."
+                : "";
         return new DebriefView.Row(
                 named.name(),
                 outcome.isGood() ? 1 : 0,

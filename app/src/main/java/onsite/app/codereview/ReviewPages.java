@@ -64,12 +64,8 @@ final class ReviewPages implements Routes {
         routes.post(PATH, this::begin);
         routes.get(
                 PATH + "/{id}",
-                context ->
-                        show(
-                                context,
-                                Optional.ofNullable(context.queryParam("open")).orElse(""),
-                                "",
-                                ""));
+                context -> show(
+                        context, Optional.ofNullable(context.queryParam("open")).orElse(""), "", ""));
         new ReviewActions(house, this).addTo(routes, PATH + "/{id}");
     }
 
@@ -106,25 +102,22 @@ final class ReviewPages implements Routes {
         Visit visit = house.visit(context);
         Exercise exercise = exercise(visit, context);
         List<ReviewRound> past = past(visit, exercise).limit(PAST_SHOWN).toList();
-        var view =
-                new StartView(
-                        exercise,
-                        exercise.equals(CodeReviews.THREADS),
-                        languages(visit),
-                        past.stream()
-                                .limit(1)
-                                .filter(it -> it.current().isPresent())
-                                .map(ReviewRound::address)
-                                .findFirst(),
-                        past.stream()
-                                .filter(it -> it.current().isEmpty())
-                                .map(it ->
-                                        new StartView.Past(
-                                                it.address(),
-                                                it.headline().getLast(),
-                                                Moment.of(
-                                                        it.talk().at(), house.now(), house.zone())))
-                                .toList());
+        var view = new StartView(
+                exercise,
+                exercise.equals(CodeReviews.THREADS),
+                languages(visit),
+                past.stream()
+                        .limit(1)
+                        .filter(it -> it.current().isPresent())
+                        .map(ReviewRound::address)
+                        .findFirst(),
+                past.stream()
+                        .filter(it -> it.current().isEmpty())
+                        .map(it -> new StartView.Past(
+                                it.address(),
+                                it.headline().getLast(),
+                                Moment.of(it.talk().at(), house.now(), house.zone())))
+                        .toList());
         house.show(context, "codereview/start", exercise.name(), Chrome.Section.PRACTICE, view);
     }
 
@@ -132,25 +125,22 @@ final class ReviewPages implements Routes {
     private void begin(Context context) {
         Visit visit = house.visit(context);
         Exercise exercise = exercise(visit, context);
-        Language language =
-                Language.of(Forms.field(context, "language"))
-                        .or(() -> languages(visit).stream().findFirst())
-                        .orElse(Language.JAVA);
+        Language language = Language.of(Forms.field(context, "language"))
+                .or(() -> languages(visit).stream().findFirst())
+                .orElse(Language.JAVA);
         List<Specimen> programs = draw(visit, exercise, language);
         if (programs.isEmpty()) {
-            throw new Refusal(
-                    409,
-                    "Nothing to review",
-                    "There are no programs to review in " + language.label() + ".");
+            throw new Refusal(409, "Nothing to review", "There are no programs to review in " + language.label() + ".");
         }
         SubmissionId id = SubmissionId.next(house.now(), house.random());
         String address = Exercises.address(exercise.id()) + "/" + id.text();
         var item = new RoundPlan.Item(RoundType.CODE_REVIEW, exercise.id(), CodeReviews.MINUTES);
-        String mock =
-                Optional.ofNullable(context.queryParam("round"))
-                        .map(it ->
-                                house.rooms().apply(visit.person()).enter(it, item, address).text())
-                        .orElse("");
+        String mock = Optional.ofNullable(context.queryParam("round"))
+                .map(it -> house.rooms()
+                        .apply(visit.person())
+                        .enter(it, item, address)
+                        .text())
+                .orElse("");
         Instant now = house.now();
         List<Said> said = new ArrayList<>();
         said.add(said(Step.BEGIN, Map.of("slug", exercise.id().slug().text(), "round", mock), now));
@@ -160,17 +150,14 @@ final class ReviewPages implements Routes {
     }
 
     private List<Specimen> draw(Visit visit, Exercise exercise, Language language) {
-        Set<String> seen =
-                past(visit, exercise)
-                        .flatMap(round -> round.answered().stream())
-                        .map(it -> it.program().key())
-                        .collect(Collectors.toSet());
+        Set<String> seen = past(visit, exercise)
+                .flatMap(round -> round.answered().stream())
+                .map(it -> it.program().key())
+                .collect(Collectors.toSet());
         Remembered remembered = visit.practice().now();
         Instant before = house.now().minus(FRESH);
         Pool pool =
-                exercise.equals(CodeReviews.THREADS)
-                        ? Pool.ofKatas(katas.get().values())
-                        : problems.get();
+                exercise.equals(CodeReviews.THREADS) ? Pool.ofKatas(katas.get().values()) : problems.get();
         return pool.draw(
                 language,
                 seen,
@@ -185,8 +172,7 @@ final class ReviewPages implements Routes {
                 .flatMap(log(visit)::find)
                 .map(ReviewRound::new)
                 .filter(round -> round.begun("slug").equals(slug))
-                .orElseThrow(() ->
-                        new Refusal(404, "No such round", "This round of reviews doesn't exist."));
+                .orElseThrow(() -> new Refusal(404, "No such round", "This round of reviews doesn't exist."));
     }
 
     /// @param opened and the rest as in [ReviewView]
@@ -196,35 +182,28 @@ final class ReviewPages implements Routes {
         ReviewRound round = round(visit, context);
         Exercises all = visit.practice().exercises();
         if (round.current().isEmpty()) {
-            Optional<String> onward =
-                    house.rooms().apply(visit.person()).onward(round.begun("round"));
+            Optional<String> onward = house.rooms().apply(visit.person()).onward(round.begun("round"));
             var debrief = ReviewDebrief.of(round, exercise, all, onward, visit.next(exercise.id()));
-            house.show(
-                    context,
-                    "codereview/debrief",
-                    "Debrief: " + exercise.name(),
-                    Chrome.Section.PRACTICE,
-                    debrief);
+            house.show(context, "codereview/debrief", "Debrief: " + exercise.name(), Chrome.Section.PRACTICE, debrief);
             return;
         }
         Review review = round.current().get();
         ExerciseId solved = review.program().exercise();
         house.submissions().prepare(solved, review.program().language());
-        var view =
-                new ReviewView(
-                        round,
-                        review,
-                        all.name(solved),
-                        house.catalog().problem(solved),
-                        solved.is(Exercises.KATA)
-                                ? Optional.ofNullable(katas.get().get(solved.slug()))
-                                        .map(Statement::passages)
-                                        .orElse(List.of())
-                                : List.of(),
-                        Duration.between(round.talk().at(), house.now()).toSeconds(),
-                        opened,
-                        typed,
-                        complaint);
+        var view = new ReviewView(
+                round,
+                review,
+                all.name(solved),
+                house.catalog().problem(solved),
+                solved.is(Exercises.KATA)
+                        ? Optional.ofNullable(katas.get().get(solved.slug()))
+                                .map(Statement::passages)
+                                .orElse(List.of())
+                        : List.of(),
+                Duration.between(round.talk().at(), house.now()).toSeconds(),
+                opened,
+                typed,
+                complaint);
         house.show(context, "codereview/room", "Code review", Chrome.Section.PRACTICE, view);
     }
 }

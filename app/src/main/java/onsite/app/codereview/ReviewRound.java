@@ -88,9 +88,7 @@ public final class ReviewRound {
 
     /// Empty once the round is over.
     public Optional<Review> current() {
-        return isOver || current >= reviews.size()
-                ? Optional.empty()
-                : Optional.of(reviews.get(current));
+        return isOver || current >= reviews.size() ? Optional.empty() : Optional.of(reviews.get(current));
     }
 
     Duration used() {
@@ -102,7 +100,9 @@ public final class ReviewRound {
     }
 
     private long count(Outcome outcome) {
-        return reviews.stream().filter(it -> it.outcome().equals(Optional.of(outcome))).count();
+        return reviews.stream()
+                .filter(it -> it.outcome().equals(Optional.of(outcome)))
+                .count();
     }
 
     int good() {
@@ -140,8 +140,7 @@ public final class ReviewRound {
             lines.add(
                     count(Outcome.CAUGHT) == flawed
                             ? flawed == 1 ? "You caught the one flaw." : "You caught every flaw."
-                            : "You caught %d of %d flaws."
-                                    .formatted(count(Outcome.CAUGHT), flawed));
+                            : "You caught %d of %d flaws.".formatted(count(Outcome.CAUGHT), flawed));
         }
         long slow = missed(Flaw.SLOW);
         long wrong = missed(Flaw.WRONG);

@@ -34,8 +34,7 @@ final class ReviewRule {
     private static final int LINES_MAX = 30;
     private static final int INPUT_MAX = 60;
     private static final Pattern LOOP = Pattern.compile("^\\s*(for|while|do)\\b");
-    private static final Pattern LOOP_OR_COMPREHENSION =
-            Pattern.compile("\\bfor\\b|^\\s*(while|do)\\b");
+    private static final Pattern LOOP_OR_COMPREHENSION = Pattern.compile("\\bfor\\b|^\\s*(while|do)\\b");
     private static final Pattern TELLING = Pattern.compile("(?i)wrong|naive|brute|\\bbug");
 
     /// Judging these takes a theorem that the statement doesn't give, or a game tree on paper.
@@ -52,8 +51,7 @@ final class ReviewRule {
     /// Those that pass the part of the rule that needs no run. The right ones are the references,
     /// which are as fast as the problem expects.
     static List<Specimen> readable(Problem problem) {
-        if (problem.difficulty() == Difficulty.HARD
-                || problem.topics().stream().anyMatch(BEYOND_READING::contains)) {
+        if (problem.difficulty() == Difficulty.HARD || problem.topics().stream().anyMatch(BEYOND_READING::contains)) {
             return List.of();
         }
         List<Specimen> all = new ArrayList<>();
@@ -66,15 +64,7 @@ final class ReviewRule {
             }
             Uncommented code = Uncommented.of(read(file), each.language());
             String about = flaw.get() == Flaw.NONE ? "" : code.about();
-            var specimen =
-                    new Specimen(
-                            problem.id(),
-                            name,
-                            each.language(),
-                            code.source(),
-                            flaw.get(),
-                            about,
-                            "");
+            var specimen = new Specimen(problem.id(), name, each.language(), code.source(), flaw.get(), about, "");
             all.add(specimen);
         }
         return all.stream()
@@ -90,12 +80,11 @@ final class ReviewRule {
     /// aren't measured: we go by whether its loops are nested deeper than the reference's, and than
     /// the expected time allows.
     private static boolean mayBeSlowToo(Specimen program, Problem problem, List<Specimen> all) {
-        int expected =
-                all.stream()
-                        .filter(it -> it.flaw() == Flaw.NONE && it.language() == program.language())
-                        .mapToInt(it -> nesting(it.source(), LOOP_OR_COMPREHENSION))
-                        .max()
-                        .orElse(0);
+        int expected = all.stream()
+                .filter(it -> it.flaw() == Flaw.NONE && it.language() == program.language())
+                .mapToInt(it -> nesting(it.source(), LOOP_OR_COMPREHENSION))
+                .max()
+                .orElse(0);
         int allowed = Math.max(1, Proofs.degree(problem.complexity().time()));
         return nesting(program.source(), LOOP_OR_COMPREHENSION) > Math.max(allowed, expected);
     }
@@ -118,9 +107,9 @@ final class ReviewRule {
     private static Optional<Flaw> flaw(PackagedSubmission each, Path file) {
         return switch (each.expected()) {
             case ACCEPTED ->
-                    Optional.of(Flaw.NONE)
-                            .filter(_ -> each.solvesEverything())
-                            .filter(_ -> file.endsWith(each.language().fileName()));
+                Optional.of(Flaw.NONE)
+                        .filter(_ -> each.solvesEverything())
+                        .filter(_ -> file.endsWith(each.language().fileName()));
             case WRONG_ANSWER -> Optional.of(Flaw.WRONG);
             case TIME_LIMIT_EXCEEDED -> Optional.of(Flaw.SLOW);
             default -> Optional.empty();
@@ -141,10 +130,9 @@ final class ReviewRule {
             return true;
         }
         return SourceText.of(program.with(program.source())).functions().stream()
-                .anyMatch(it ->
-                        Pattern.compile("(?<![\\w.])(self\\.|this\\.)?" + it.name() + "\\(")
-                                .matcher(it.body())
-                                .find());
+                .anyMatch(it -> Pattern.compile("(?<![\\w.])(self\\.|this\\.)?" + it.name() + "\\(")
+                        .matcher(it.body())
+                        .find());
     }
 
     /// Runs a flawed program.
@@ -152,17 +140,13 @@ final class ReviewRule {
     /// @param known its evidence so far, which is kept if it still holds
     /// @return a short input that it fails on, or how its time grows; empty if it fails an example,
     ///   which its author would have noticed, or if there's no such evidence
-    static Optional<String> evidence(
-            Judge judge, Problem problem, Specimen program, Optional<String> known)
+    static Optional<String> evidence(Judge judge, Problem problem, Specimen program, Optional<String> known)
             throws InterruptedException {
         Submission code = program.with(program.source());
-        if (judge.judge(problem, code, new Scope.Samples(), Progress.NONE).verdict()
-                != Verdict.ACCEPTED) {
+        if (judge.judge(problem, code, new Scope.Samples(), Progress.NONE).verdict() != Verdict.ACCEPTED) {
             return Optional.empty();
         }
-        if (program.flaw() == Flaw.WRONG
-                && known.isPresent()
-                && fails(judge, problem, code, known.get())) {
+        if (program.flaw() == Flaw.WRONG && known.isPresent() && fails(judge, problem, code, known.get())) {
             return known;
         }
         Judgement all = judge.judge(problem, code, new Scope.All(), Progress.NONE);
@@ -170,15 +154,12 @@ final class ReviewRule {
             return all.complexity()
                     .filter(_ -> all.verdict() == Verdict.TIME_LIMIT_EXCEEDED)
                     .flatMap(MeasuredComplexity::measured)
-                    .filter(growth ->
-                            Proofs.degree(growth) > Proofs.degree(problem.complexity().time()))
+                    .filter(growth -> Proofs.degree(growth)
+                            > Proofs.degree(problem.complexity().time()))
                     .map(Growth::notation);
         }
         return all.failure().filter(_ -> all.verdict() == Verdict.WRONG_ANSWER).stream()
-                .flatMap(it ->
-                        Stream.concat(
-                                it.smallest().map(Counterexample::input).stream(),
-                                it.input().stream()))
+                .flatMap(it -> Stream.concat(it.smallest().map(Counterexample::input).stream(), it.input().stream()))
                 .filter(input -> input.length() <= INPUT_MAX)
                 .findFirst();
     }

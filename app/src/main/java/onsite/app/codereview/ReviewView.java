@@ -54,9 +54,8 @@ public record ReviewView(
             return typed;
         }
         return review.tries().isEmpty()
-                ? problem.map(it ->
-                                Notation.showInput(
-                                        it.signature(), it.examples().getFirst().input()))
+                ? problem.map(it -> Notation.showInput(
+                                it.signature(), it.examples().getFirst().input()))
                         .orElse("")
                 : review.tries().getLast().getOrDefault("input", "");
     }
@@ -65,9 +64,7 @@ public record ReviewView(
         if (!typed.isEmpty()) {
             return typed;
         }
-        return review.repair("source").isEmpty()
-                ? review.program().source()
-                : review.repair("source");
+        return review.repair("source").isEmpty() ? review.program().source() : review.repair("source");
     }
 
     public String growthQuestion() {
@@ -83,15 +80,14 @@ public record ReviewView(
 
     public Optional<OrderTable> order() {
         Optional<String> order = Optional.of(review.shown("order")).filter(it -> !it.isEmpty());
-        return OrderTable.of(
-                new Failure(
-                        review.shown("bug"),
-                        order,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        review.shown("message"),
-                        Optional.empty()));
+        return OrderTable.of(new Failure(
+                review.shown("bug"),
+                order,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                review.shown("message"),
+                Optional.empty()));
     }
 
     public boolean isLast() {

@@ -15,13 +15,7 @@ import onsite.exercise.Submission;
 /// @param about what's wrong with it, as a sentence; empty if nothing is
 /// @param evidence an input that it fails on, or how its time grows; may be empty
 public record Specimen(
-        ExerciseId exercise,
-        String name,
-        Language language,
-        String source,
-        Flaw flaw,
-        String about,
-        String evidence) {
+        ExerciseId exercise, String name, Language language, String source, Flaw flaw, String about, String evidence) {
 
     public enum Flaw implements Identified {
         NONE,
@@ -30,11 +24,7 @@ public record Specimen(
     }
 
     Submission with(String code) {
-        return new Submission(
-                exercise,
-                language,
-                new TreeMap<>(Map.of(language.fileName(), code)),
-                Optional.empty());
+        return new Submission(exercise, language, new TreeMap<>(Map.of(language.fileName(), code)), Optional.empty());
     }
 
     String key() {
@@ -60,15 +50,14 @@ public record Specimen(
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    new Specimen(
-                            ExerciseId.of(fields.getOrDefault("exercise", "")),
-                            fields.getOrDefault("name", ""),
-                            language.get(),
-                            fields.getOrDefault("source", ""),
-                            flaw.get(),
-                            fields.getOrDefault("about", ""),
-                            fields.getOrDefault("evidence", "")));
+            return Optional.of(new Specimen(
+                    ExerciseId.of(fields.getOrDefault("exercise", "")),
+                    fields.getOrDefault("name", ""),
+                    language.get(),
+                    fields.getOrDefault("source", ""),
+                    flaw.get(),
+                    fields.getOrDefault("about", ""),
+                    fields.getOrDefault("evidence", "")));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

@@ -11,11 +11,7 @@ import onsite.exercise.Language;
 /// @param languages that can run here, the candidate's own first
 /// @param open the address of a round that isn't over
 public record StartView(
-        Exercise exercise,
-        boolean threads,
-        List<Language> languages,
-        Optional<String> open,
-        List<Past> past) {
+        Exercise exercise, boolean threads, List<Language> languages, Optional<String> open, List<Past> past) {
     public record Past(String address, String headline, Moment at) {}
 
     public StartView {

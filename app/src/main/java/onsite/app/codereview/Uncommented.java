@@ -19,41 +19,34 @@ record Uncommented(String source, String about) {
             Pattern.compile("(//[^\\n]*(?:\\n *//[^\\n]*)*+|(?s:/\\*.*?\\*/))|`[^`]*`|" + QUOTED);
 
     private static final Pattern HASHES =
-            Pattern.compile(
-                    "(#[^\\n]*(?:\\n *#[^\\n]*)*+|(?ms:^[ \\t]*\"\"\".*?\"\"\"))|" + QUOTED);
+            Pattern.compile("(#[^\\n]*(?:\\n *#[^\\n]*)*+|(?ms:^[ \\t]*\"\"\".*?\"\"\"))|" + QUOTED);
 
     /// Stands for a comment until its line is gone, too.
     private static final String GONE = "\u0000";
 
     static Uncommented of(String text, Language language) {
         Pattern pattern = language == Language.PYTHON ? HASHES : SLASHES;
-        List<String> comments =
-                pattern.matcher(text)
-                        .results()
-                        .filter(found -> found.group(1) != null)
-                        .map(MatchResult::group)
-                        .toList();
-        String source =
-                pattern.matcher(text)
-                        .replaceAll(found ->
-                                found.group(1) == null
-                                        ? Matcher.quoteReplacement(found.group())
-                                        : GONE)
-                        .lines()
-                        .filter(line -> !line.contains(GONE) || !line.replace(GONE, "").isBlank())
-                        .map(line -> line.replace(GONE, "").stripTrailing())
-                        .collect(Collectors.joining("\n"));
+        List<String> comments = pattern.matcher(text)
+                .results()
+                .filter(found -> found.group(1) != null)
+                .map(MatchResult::group)
+                .toList();
+        String source = pattern.matcher(text)
+                .replaceAll(found -> found.group(1) == null ? Matcher.quoteReplacement(found.group()) : GONE)
+                .lines()
+                .filter(line -> !line.contains(GONE) || !line.replace(GONE, "").isBlank())
+                .map(line -> line.replace(GONE, "").stripTrailing())
+                .collect(Collectors.joining("\n"));
         return new Uncommented(
                 source.strip().replaceAll("\n{4,}", "\n\n\n").replace(":\n\n", ":\n"),
                 comments.isEmpty() ? "" : sentence(comments.getFirst()));
     }
 
     private static String sentence(String comment) {
-        String words =
-                comment.replaceAll("(?m)^\\s*(/\\*+|//+|#+|\\*(?!/))|\\*/|\"\"\"", " ")
-                        .strip()
-                        .replaceAll("\\s+", " ")
-                        .replaceFirst("^(Wrong|Too slow|Slow): ", "");
+        String words = comment.replaceAll("(?m)^\\s*(/\\*+|//+|#+|\\*(?!/))|\\*/|\"\"\"", " ")
+                .strip()
+                .replaceAll("\\s+", " ")
+                .replaceFirst("^(Wrong|Too slow|Slow): ", "");
         // A name from the code, such as most_common, keeps its spelling.
         return words.matches("[a-z]+[_A-Z].*") ? words : Words.capital(words);
     }

@@ -27,14 +27,11 @@ import onsite.judge.ProblemGrader;
 
 /// The problems that Onsite judges.
 public final class CodingProblems implements Feature {
-    private static final Listing LISTING =
-            Listing.CODING
-                    .inChapters(
-                            Exercise::group,
-                            Listing.CATEGORIES.stream().map(Category::label).toList())
-                    .linking(
-                            new Tab("Your topics", "/roadmap"),
-                            new Tab("When to use which", "/approaches"));
+    private static final Listing LISTING = Listing.CODING
+            .inChapters(
+                    Exercise::group,
+                    Listing.CATEGORIES.stream().map(Category::label).toList())
+            .linking(new Tab("Your topics", "/roadmap"), new Tab("When to use which", "/approaches"));
 
     private final LazyContent<List<Exercise>> listed =
             LazyContent.listing(ExerciseId.PROBLEM, content -> exercises(content.catalog()));
@@ -62,9 +59,7 @@ public final class CodingProblems implements Feature {
 
     @Override
     public Optional<Grader> grader(ExerciseId exercise, Content content, SharedWorkshop shared) {
-        return content.catalog()
-                .problem(exercise)
-                .map(problem -> new ProblemGrader(problem, shared::judge));
+        return content.catalog().problem(exercise).map(problem -> new ProblemGrader(problem, shared::judge));
     }
 
     private static Exercise exercise(Problem problem, List<Roadmap.Topic> roadmap) {

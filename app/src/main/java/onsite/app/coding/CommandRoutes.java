@@ -64,8 +64,7 @@ public final class CommandRoutes implements Routes {
     private void serve(Context context) throws IOException, InterruptedException {
         CommandRequest request = request(context);
         // A command can name any file, so the token isn't enough.
-        RunningServer self =
-                RunningServer.own(home, request.key()).orElseThrow(CommandRoutes::refusal);
+        RunningServer self = RunningServer.own(home, request.key()).orElseThrow(CommandRoutes::refusal);
         context.contentType("application/octet-stream");
         var output = new CommandOutput(context.res().getOutputStream());
         try {
@@ -91,17 +90,15 @@ public final class CommandRoutes implements Routes {
     }
 
     /// @return the exit code
-    private int run(CommandRequest request, RunningServer self, CommandOutput output)
-            throws InterruptedException {
-        var client =
-                new Surroundings(
-                        new Terminal(output.out(), output.err(), request.paint(), request.lively()),
-                        surroundings.environment(),
-                        surroundings.userHome(),
-                        request.content(),
-                        surroundings.snapshot(),
-                        surroundings.clock(),
-                        surroundings.features());
+    private int run(CommandRequest request, RunningServer self, CommandOutput output) throws InterruptedException {
+        var client = new Surroundings(
+                new Terminal(output.out(), output.err(), request.paint(), request.lively()),
+                surroundings.environment(),
+                surroundings.userHome(),
+                request.content(),
+                surroundings.snapshot(),
+                surroundings.clock(),
+                surroundings.features());
         if (request.words().getFirst().equals("prepare")) {
             parsed(new PrepareCommand(client), request.words()).begin(house.submissions());
             return Exit.DONE;
@@ -120,10 +117,10 @@ public final class CommandRoutes implements Routes {
         UnaryOperator<Path> locate = path -> locate(request.directory(), path);
         return switch (words.getFirst()) {
             case "judge" ->
-                    JudgeCommand.ofPlain(client, words.toArray(String[]::new))
-                            .orElseGet(() -> parsed(new JudgeCommand(client), words))
-                            .task(locate)
-                            .orElseThrow(() -> new BadInput("No server knows Kattis packages."));
+                JudgeCommand.ofPlain(client, words.toArray(String[]::new))
+                        .orElseGet(() -> parsed(new JudgeCommand(client), words))
+                        .task(locate)
+                        .orElseThrow(() -> new BadInput("No server knows Kattis packages."));
             case "watch" -> parsed(new WatchCommand(client), words).task(locate);
             default -> throw new BadInput("The server doesn't run this command.");
         };
@@ -141,9 +138,7 @@ public final class CommandRoutes implements Routes {
     private static Path locate(Path directory, Path given) {
         Path path = directory.resolve(given);
         Path plain = path.normalize();
-        boolean perProcess =
-                plain.startsWith("/proc")
-                        || (plain.startsWith("/dev") && !plain.startsWith("/dev/shm"));
+        boolean perProcess = plain.startsWith("/proc") || (plain.startsWith("/dev") && !plain.startsWith("/dev/shm"));
         if (perProcess || !(Files.isRegularFile(path) || Files.isDirectory(path))) {
             throw new BadInput("The server can't read " + given + ".");
         }
@@ -160,15 +155,13 @@ public final class CommandRoutes implements Routes {
     }
 
     /// The judging thread only fills a queue, so a client that reads slowly holds up nobody.
-    private Judgement judge(JudgeTask task, Progress progress, CommandOutput output)
-            throws InterruptedException {
+    private Judgement judge(JudgeTask task, Progress progress, CommandOutput output) throws InterruptedException {
         Submissions submissions = house.submissions();
         SubmissionId id = submissions.nextId();
         BlockingQueue<SubmissionEvent> events = new LinkedBlockingQueue<>();
-        try (var _ =
-                task.explain()
-                        ? submissions.judge(id, task.submission(), events::add)
-                        : submissions.judgeWithoutExplaining(id, task.submission(), events::add)) {
+        try (var _ = task.explain()
+                ? submissions.judge(id, task.submission(), events::add)
+                : submissions.judgeWithoutExplaining(id, task.submission(), events::add)) {
             Optional<Judgement> judgement = Optional.empty();
             while (judgement.isEmpty()) {
                 SubmissionEvent event = events.poll(HEARTBEAT_SECONDS, TimeUnit.SECONDS);

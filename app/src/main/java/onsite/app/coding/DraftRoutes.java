@@ -36,12 +36,7 @@ public final class DraftRoutes implements Routes {
         visit.drafts().put(context, editor, body);
         ExerciseId exercise = exercise(visit, context);
         if (exercise.is(ExerciseId.PROBLEM)) {
-            house.submissions()
-                    .prepare(
-                            visit.person(),
-                            exercise.slug(),
-                            editor.language(),
-                            Body.text(body, "source"));
+            house.submissions().prepare(visit.person(), exercise.slug(), editor.language(), Body.text(body, "source"));
         }
     }
 
@@ -60,8 +55,6 @@ public final class DraftRoutes implements Routes {
     }
 
     private static Editor editor(Visit visit, Context context) {
-        return Editor.at(
-                exercise(visit, context).shortText(),
-                Lookup.language(context.pathParam("language")));
+        return Editor.at(exercise(visit, context).shortText(), Lookup.language(context.pathParam("language")));
     }
 }

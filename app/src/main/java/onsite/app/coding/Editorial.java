@@ -65,10 +65,9 @@ public record Editorial(List<Block> blocks) {
             if (node instanceof Heading heading && heading.getFirstChild() instanceof Text text) {
                 best = text.getLiteral().startsWith("Best");
             }
-            Optional<Block> special =
-                    node instanceof FencedCodeBlock code
-                            ? special(problem, code, blocks.size(), best)
-                            : Optional.empty();
+            Optional<Block> special = node instanceof FencedCodeBlock code
+                    ? special(problem, code, blocks.size(), best)
+                    : Optional.empty();
             if (special.isPresent()) {
                 prose = flush(blocks, prose);
                 blocks.add(special.get());
@@ -98,8 +97,7 @@ public record Editorial(List<Block> blocks) {
         return new Document();
     }
 
-    private static Optional<Block> special(
-            Problem problem, FencedCodeBlock code, int number, boolean best) {
+    private static Optional<Block> special(Problem problem, FencedCodeBlock code, int number, boolean best) {
         String kind = code.getInfo() == null ? "" : code.getInfo().strip();
         if (!kind.equals("solutions")) {
             return Drawing.of(kind, code.getLiteral()).map(Block.Drawn::new);
@@ -110,18 +108,16 @@ public record Editorial(List<Block> blocks) {
     }
 
     private static Solution solution(Problem problem, String file) {
-        Language language =
-                Language.ofFileName(file)
-                        .orElseThrow(() ->
-                                new IllegalArgumentException(file + " isn't Java, Python or Go."));
+        Language language = Language.ofFileName(file)
+                .orElseThrow(() -> new IllegalArgumentException(file + " isn't Java, Python or Go."));
         try {
             return new Solution(
                     language.id(),
                     language.label() + variant(file.substring(0, file.lastIndexOf('.'))),
-                    Files.readString(problem.directory().resolve(ACCEPTED).resolve(file)).strip());
+                    Files.readString(problem.directory().resolve(ACCEPTED).resolve(file))
+                            .strip());
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "There's no " + file + " in submissions/accepted.", e);
+            throw new IllegalArgumentException("There's no " + file + " in submissions/accepted.", e);
         }
     }
 

@@ -59,10 +59,7 @@ public final class HistoryPages implements Routes {
 
     private void all(Context context) {
         Visit visit = house.visit(context);
-        list(
-                visit,
-                context,
-                Optional.ofNullable(context.queryParam("for")).map(visit.lookup()::exercise));
+        list(visit, context, Optional.ofNullable(context.queryParam("for")).map(visit.lookup()::exercise));
     }
 
     private void ofProblem(Context context) {
@@ -74,30 +71,23 @@ public final class HistoryPages implements Routes {
         Optional<SubmissionId> before =
                 Optional.ofNullable(context.queryParam("before")).flatMap(SubmissionId::of);
         List<StoredSubmission> found = visit.journal().history().newest(exercise, before, PAGE + 1);
-        List<HistoryView.Row> rows =
-                found.stream()
-                        .limit(PAGE)
-                        .map(stored ->
-                                HistoryView.Row.of(
-                                        stored,
-                                        named(visit, stored.submission().exercise()),
-                                        visit.results()))
-                        .toList();
+        List<HistoryView.Row> rows = found.stream()
+                .limit(PAGE)
+                .map(stored -> HistoryView.Row.of(
+                        stored, named(visit, stored.submission().exercise()), visit.results()))
+                .toList();
         String address = exercise.map(HistoryView::address).orElse("/submissions");
-        Optional<String> older =
-                found.size() > PAGE
-                        ? Optional.of(
-                                address
-                                        + (address.contains("?") ? "&" : "?")
-                                        + "before="
-                                        + rows.getLast().id())
-                        : Optional.empty();
-        Optional<NextStep> next =
-                exercise.isPresent()
-                        ? Optional.empty()
-                        : rows.isEmpty()
-                                ? visit.next().among(List.of(ExerciseId.PROBLEM))
-                                : visit.next().now();
+        Optional<String> older = found.size() > PAGE
+                ? Optional.of(address
+                        + (address.contains("?") ? "&" : "?")
+                        + "before="
+                        + rows.getLast().id())
+                : Optional.empty();
+        Optional<NextStep> next = exercise.isPresent()
+                ? Optional.empty()
+                : rows.isEmpty()
+                        ? visit.next().among(List.of(ExerciseId.PROBLEM))
+                        : visit.next().now();
         var view = new HistoryView(exercise.map(each -> named(visit, each)), rows, older, next);
         String title =
                 view.exercise().map(each -> "Submissions for " + each.name()).orElse("Submissions");
@@ -108,9 +98,9 @@ public final class HistoryPages implements Routes {
         Visit visit = house.visit(context);
         StoredSubmission stored = visit.lookup().submission(context);
         if (!redirected(visit, context, stored)) {
-            Optional<Problem> problem = house.catalog().problem(stored.submission().exercise());
-            Map<String, Object> result =
-                    Map.of("result", visit.results().view(stored, problem), "everyTest", true);
+            Optional<Problem> problem =
+                    house.catalog().problem(stored.submission().exercise());
+            Map<String, Object> result = Map.of("result", visit.results().view(stored, problem), "everyTest", true);
             SubmissionView.show(
                     house,
                     context,
@@ -125,7 +115,8 @@ public final class HistoryPages implements Routes {
         Visit visit = house.visit(context);
         StoredSubmission stored = visit.lookup().submission(context);
         if (!redirected(visit, context, stored)) {
-            Optional<Problem> problem = house.catalog().problem(stored.submission().exercise());
+            Optional<Problem> problem =
+                    house.catalog().problem(stored.submission().exercise());
             house.templates()
                     .render(
                             context,
@@ -142,13 +133,13 @@ public final class HistoryPages implements Routes {
                 exercises.shelf(whole.kind()).filter(Shelf::showsSubmissions).isPresent()
                         && exercises.find(whole).isPresent();
         if (own) {
-            context.redirect(
-                    Exercises.address(whole) + "/submissions/" + stored.id(), HttpStatus.SEE_OTHER);
+            context.redirect(Exercises.address(whole) + "/submissions/" + stored.id(), HttpStatus.SEE_OTHER);
         }
         return own;
     }
 
     private static HistoryView.Named named(Visit visit, ExerciseId id) {
-        return new HistoryView.Named(Exercises.address(id), visit.practice().exercises().name(id));
+        return new HistoryView.Named(
+                Exercises.address(id), visit.practice().exercises().name(id));
     }
 }

@@ -44,7 +44,8 @@ public final class JudgeCommand implements Callable<Integer> {
             description = {"the solution; for a bug squash or a Kattis package, also a folder"})
     private List<Path> files = new ArrayList<>();
 
-    @ArgGroup private @Nullable Where where;
+    @ArgGroup
+    private @Nullable Where where;
 
     @Option(names = "--stage", paramLabel = "N", description = OtherExercise.STAGE_HELP)
     private @Nullable Integer stage;
@@ -55,17 +56,14 @@ public final class JudgeCommand implements Callable<Integer> {
     @Option(
             names = "--complexity",
             paramLabel = "C",
-            description =
-                    "your estimate of its time complexity, which Onsite checks: ${COMPLETION-CANDIDATES}",
+            description = "your estimate of its time complexity, which Onsite checks: ${COMPLETION-CANDIDATES}",
             completionCandidates = Notations.class)
     private @Nullable String complexity;
 
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
-    @Option(
-            names = "--no-explain",
-            description = "stop at the verdict: don't shrink inputs or measure growth")
+    @Option(names = "--no-explain", description = "stop at the verdict: don't shrink inputs or measure growth")
     private boolean verdictOnly;
 
     /// What `--complexity` takes.
@@ -87,10 +85,7 @@ public final class JudgeCommand implements Callable<Integer> {
                 })
         private @Nullable String problem;
 
-        @Option(
-                names = "--package",
-                paramLabel = "DIR",
-                description = "a problem package outside the catalog")
+        @Option(names = "--package", paramLabel = "DIR", description = "a problem package outside the catalog")
         private @Nullable Path directory;
     }
 
@@ -161,16 +156,14 @@ public final class JudgeCommand implements Callable<Integer> {
     private Optional<JudgeTask> task() {
         Optional<OtherExercise> other = other();
         if (other.isPresent()) {
-            Submission submission = new SubmittedFiles(files, language).to(other.get().id());
-            return Optional.of(
-                    new JudgeTask(
-                            Optional.empty(), other.get().text(), submission, json, !verdictOnly));
+            Submission submission =
+                    new SubmittedFiles(files, language).to(other.get().id());
+            return Optional.of(new JudgeTask(Optional.empty(), other.get().text(), submission, json, !verdictOnly));
         }
         Optional<Growth> stated = stated();
         if (kattis().isPresent()) {
             if (stated.isPresent()) {
-                throw new BadInput(
-                        "--complexity is for problems with tests of growing size, not for Kattis packages.");
+                throw new BadInput("--complexity is for problems with tests of growing size, not for Kattis packages.");
             }
             return Optional.empty();
         }
@@ -182,9 +175,7 @@ public final class JudgeCommand implements Callable<Integer> {
         Language spoken = source.language(language);
         Problem problem = problem(file);
         Submission submission = source.submission(problem.id(), spoken).withStatedTime(stated);
-        return Optional.of(
-                new JudgeTask(
-                        Optional.of(problem), Optional.empty(), submission, json, !verdictOnly));
+        return Optional.of(new JudgeTask(Optional.of(problem), Optional.empty(), submission, json, !verdictOnly));
     }
 
     private Optional<OtherExercise> other() {
@@ -196,8 +187,7 @@ public final class JudgeCommand implements Callable<Integer> {
     }
 
     private Optional<Growth> stated() {
-        return Optional.ofNullable(complexity)
-                .map(notation -> Languages.complexity(notation, BadInput::new));
+        return Optional.ofNullable(complexity).map(notation -> Languages.complexity(notation, BadInput::new));
     }
 
     /// The folder of the Kattis package that is meant, named or lain in.
@@ -215,8 +205,6 @@ public final class JudgeCommand implements Callable<Integer> {
         if (where != null && where.problem != null) {
             return finder.bySlug(where.problem);
         }
-        return where != null && where.directory != null
-                ? finder.inPackage(where.directory)
-                : finder.around(file);
+        return where != null && where.directory != null ? finder.inPackage(where.directory) : finder.around(file);
     }
 }

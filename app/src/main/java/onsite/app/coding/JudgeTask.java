@@ -23,11 +23,7 @@ import onsite.exercise.Submission;
 /// @param json whether to print one JSON object
 /// @param explain false to stop at the verdict
 record JudgeTask(
-        Optional<Problem> problem,
-        Optional<InTerminal> text,
-        Submission submission,
-        boolean json,
-        boolean explain) {
+        Optional<Problem> problem, Optional<InTerminal> text, Submission submission, boolean json, boolean explain) {
 
     /// @return the exit code
     int run(Grader grader, Terminal terminal) throws InterruptedException {
@@ -39,23 +35,18 @@ record JudgeTask(
     private Judgement print(Grader grader, Terminal terminal) throws InterruptedException {
         var printed = new AtomicInteger();
         Judgement judgement;
-        try (var progress =
-                new ProgressLine(
-                        terminal,
-                        verdict -> {
-                            if (printed.getAndSet(1) == 0) {
-                                terminal.out().println(headline(verdict, terminal.paint()));
-                                terminal.out().flush();
-                            }
-                        })) {
+        try (var progress = new ProgressLine(terminal, verdict -> {
+            if (printed.getAndSet(1) == 0) {
+                terminal.out().println(headline(verdict, terminal.paint()));
+                terminal.out().flush();
+            }
+        })) {
             judgement = grader.grade(submission, new Scope.All(), progress);
         }
         var lines = new ArrayList<String>();
         if (text.map(InTerminal::followsUsualLines).orElse(true)) {
             Judgement shown =
-                    explain || submission.statedTime().isPresent()
-                            ? judgement
-                            : judgement.withoutComplexity();
+                    explain || submission.statedTime().isPresent() ? judgement : judgement.withoutComplexity();
             lines.addAll(JudgementText.lines(shown, problem, submission, terminal.paint()));
         }
         text.ifPresent(words -> lines.addAll(words.lines(judgement, terminal.paint())));

@@ -59,11 +59,9 @@ public final class JudgementText {
         // Warnings about another kind of exercise are advice, and come after what went wrong.
         boolean isAdvice = text.problem.isEmpty() && judgement.verdict() != Verdict.COMPILE_ERROR;
         if (!isAdvice) {
-            text.diagnostics(
-                    judgement.diagnostics().stream()
-                            .filter(message ->
-                                    message.error() || judgement.verdict() != Verdict.ACCEPTED)
-                            .toList());
+            text.diagnostics(judgement.diagnostics().stream()
+                    .filter(message -> message.error() || judgement.verdict() != Verdict.ACCEPTED)
+                    .toList());
         }
         judgement.failure().ifPresent(failure -> text.failure(judgement, failure));
         judgement.followUp().ifPresent(followUp -> text.followUp(judgement, followUp));
@@ -72,18 +70,14 @@ public final class JudgementText {
             text.lines.add("  Advice");
             text.diagnostics(judgement.diagnostics());
         }
-        judgement
-                .complexity()
-                .ifPresentOrElse(
-                        complexity -> text.complexity(judgement, complexity), text::uncompared);
+        judgement.complexity().ifPresentOrElse(complexity -> text.complexity(judgement, complexity), text::uncompared);
         text.lines.add("");
-        text.lines.add(
-                circumstances(
-                        judgement,
-                        text.problem
-                                .map(Problem::name)
-                                .orElseGet(() -> text.submission.exercise().text()),
-                        text.paint));
+        text.lines.add(circumstances(
+                judgement,
+                text.problem
+                        .map(Problem::name)
+                        .orElseGet(() -> text.submission.exercise().text()),
+                text.paint));
         return List.copyOf(text.lines);
     }
 
@@ -91,15 +85,9 @@ public final class JudgementText {
     public static String headline(Judgement judgement, Paint paint) {
         var facts = new StringBuilder();
         if (judgement.testsTotal() > 0 && judgement.verdict() != Verdict.COMPILE_ERROR) {
-            facts.append(
-                    Text.padded(
-                            judgement.testsPassed() + " of " + judgement.testsTotal() + " tests",
-                            18));
+            facts.append(Text.padded(judgement.testsPassed() + " of " + judgement.testsTotal() + " tests", 18));
             facts.append(Text.right(duration(judgement.timings().run()), 8));
-            facts.append(
-                    Text.right(
-                            judgement.memoryBytesMax() > 0 ? bytes(judgement.memoryBytesMax()) : "",
-                            10));
+            facts.append(Text.right(judgement.memoryBytesMax() > 0 ? bytes(judgement.memoryBytesMax()) : "", 10));
         }
         return (verdict(judgement.verdict(), judgement.label(), paint) + facts).stripTrailing();
     }
@@ -107,10 +95,9 @@ public final class JudgementText {
     /// The verdict with its sign and color, padded for what follows in the headline.
     static String verdict(Verdict verdict, String label, Paint paint) {
         String words = (verdict == Verdict.ACCEPTED ? "✓ " : "✗ ") + label;
-        String painted =
-                verdict == Verdict.ACCEPTED
-                        ? paint.good(words)
-                        : verdict == Verdict.JUDGE_ERROR ? paint.warning(words) : paint.bad(words);
+        String painted = verdict == Verdict.ACCEPTED
+                ? paint.good(words)
+                : verdict == Verdict.JUDGE_ERROR ? paint.warning(words) : paint.bad(words);
         return painted + " ".repeat(Math.max(2, 26 - words.length()));
     }
 
@@ -118,18 +105,13 @@ public final class JudgementText {
         for (CompilerMessage message : shown.subList(0, Math.min(DIAGNOSTICS_MAX, shown.size()))) {
             lines.add("");
             String place = place(message);
-            List<String> sentence =
-                    message.message()
-                            .lines()
-                            .limit(MESSAGE_LINES_MAX)
-                            .flatMap(line ->
-                                    Text.wrapped(line, Terminal.WIDTH - 2 - place.length())
-                                            .stream())
-                            .toList();
+            List<String> sentence = message.message()
+                    .lines()
+                    .limit(MESSAGE_LINES_MAX)
+                    .flatMap(line -> Text.wrapped(line, Terminal.WIDTH - 2 - place.length()).stream())
+                    .toList();
             lines.add("  " + paint.strong(place) + (sentence.isEmpty() ? "" : sentence.getFirst()));
-            sentence.stream()
-                    .skip(1)
-                    .forEach(line -> lines.add(" ".repeat(place.length() + 2) + line));
+            sentence.stream().skip(1).forEach(line -> lines.add(" ".repeat(place.length() + 2) + line));
             sourceLine(message.file(), message.line(), message.column());
         }
         if (shown.size() > DIAGNOSTICS_MAX) {
@@ -140,9 +122,7 @@ public final class JudgementText {
 
     /// Empty for what is true of the whole submission, such as a class that is missing.
     private static String place(CompilerMessage message) {
-        return message.line() < 1
-                ? ""
-                : Text.cut(message.file() + ":" + message.line(), PLACE_MAX) + "  ";
+        return message.line() < 1 ? "" : Text.cut(message.file() + ":" + message.line(), PLACE_MAX) + "  ";
     }
 
     private void sourceLine(String file, int line, int column) {
@@ -173,7 +153,8 @@ public final class JudgementText {
     }
 
     private void failure(Judgement judgement, Failure failure) {
-        if (judgement.verdict() == Verdict.COMPILE_ERROR && !judgement.diagnostics().isEmpty()) {
+        if (judgement.verdict() == Verdict.COMPILE_ERROR
+                && !judgement.diagnostics().isEmpty()) {
             return;
         }
         lines.add("");
@@ -185,8 +166,7 @@ public final class JudgementText {
             }
         }
         if (!failure.firstMessage().isBlank()) {
-            Text.wrapped(failure.firstMessage(), Terminal.WIDTH - 2)
-                    .forEach(line -> lines.add("  " + line));
+            Text.wrapped(failure.firstMessage(), Terminal.WIDTH - 2).forEach(line -> lines.add("  " + line));
             lines.add("");
         }
         failure.smallest().ifPresent(this::counterexample);
@@ -205,11 +185,10 @@ public final class JudgementText {
                 .filter(printed -> !printed.isBlank())
                 .findFirst()
                 .ifPresent(printed -> value("Printed", printed));
-        failure.firstLine()
-                .ifPresent(line -> {
-                    lines.add("");
-                    sourceLine(submission.files().firstKey(), line, 0);
-                });
+        failure.firstLine().ifPresent(line -> {
+            lines.add("");
+            sourceLine(submission.files().firstKey(), line, 0);
+        });
         while (lines.getLast().isEmpty()) {
             lines.removeLast();
         }
@@ -221,17 +200,15 @@ public final class JudgementText {
         if (!saidAlready && !complexity.points().isEmpty()) {
             sentence(WORDS.time(complexity));
         }
-        complexity
-                .statement()
-                .ifPresent(statement -> {
-                    String words = WORDS.statement(statement);
-                    switch (statement.outcome()) {
-                        case CONFIRMED -> sentence("  ", "✓ " + words, paint::good);
-                        case REFUTED -> sentence("  ", "✗ " + words, paint::bad);
-                        case NOT_CLEAR -> sentence("  ", "? " + words, paint::warning);
-                    }
-                    sentence("    ", WORDS.reason(statement), line -> line);
-                });
+        complexity.statement().ifPresent(statement -> {
+            String words = WORDS.statement(statement);
+            switch (statement.outcome()) {
+                case CONFIRMED -> sentence("  ", "✓ " + words, paint::good);
+                case REFUTED -> sentence("  ", "✗ " + words, paint::bad);
+                case NOT_CLEAR -> sentence("  ", "? " + words, paint::warning);
+            }
+            sentence("    ", WORDS.reason(statement), line -> line);
+        });
         complexity.memory().ifPresent(memory -> sentence(WORDS.memory(memory)));
         if (lines.getLast().isEmpty()) {
             lines.removeLast();
@@ -239,12 +216,10 @@ public final class JudgementText {
     }
 
     private void uncompared() {
-        submission
-                .statedTime()
-                .ifPresent(stated -> {
-                    lines.add("");
-                    sentence(WORDS.uncompared(stated));
-                });
+        submission.statedTime().ifPresent(stated -> {
+            lines.add("");
+            sentence(WORDS.uncompared(stated));
+        });
     }
 
     private void sentence(String words) {
@@ -252,8 +227,7 @@ public final class JudgementText {
     }
 
     private void sentence(String margin, String words, UnaryOperator<String> painted) {
-        Text.wrapped(words, Terminal.WIDTH - margin.length())
-                .forEach(line -> lines.add(margin + painted.apply(line)));
+        Text.wrapped(words, Terminal.WIDTH - margin.length()).forEach(line -> lines.add(margin + painted.apply(line)));
     }
 
     private void counterexample(Counterexample smallest) {
@@ -316,14 +290,13 @@ public final class JudgementText {
 
     /// The last line.
     static String circumstances(Judged judgement, String problem, Paint paint) {
-        String words =
-                problem
-                        + " in "
-                        + judgement.language().label()
-                        + (judgement.timings().compile().isZero()
-                                ? ""
-                                : " · compiled in " + duration(judgement.timings().compile()))
-                        + (judgement.sandbox().startsWith("none") ? " · without a sandbox" : "");
+        String words = problem
+                + " in "
+                + judgement.language().label()
+                + (judgement.timings().compile().isZero()
+                        ? ""
+                        : " · compiled in " + duration(judgement.timings().compile()))
+                + (judgement.sandbox().startsWith("none") ? " · without a sandbox" : "");
         return "  " + paint.faint(Text.cut(words, Terminal.WIDTH - 2));
     }
 

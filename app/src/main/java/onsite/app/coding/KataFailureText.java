@@ -65,13 +65,10 @@ final class KataFailureText {
             }
         }
         var lines = new ArrayList<String>();
-        threads.forEach((calls, names) ->
-                lines.add(
-                        (names.size() > THREADS_MAX
-                                        ? names.getFirst() + " to " + names.getLast()
-                                        : String.join(", ", names))
-                                + ": "
-                                + calls));
+        threads.forEach((calls, names) -> lines.add(
+                (names.size() > THREADS_MAX ? names.getFirst() + " to " + names.getLast() : String.join(", ", names))
+                        + ": "
+                        + calls));
         if (!account.afterwards().isEmpty()) {
             lines.add("Then the test: " + String.join("; ", account.afterwards()));
         }
@@ -83,8 +80,8 @@ final class KataFailureText {
     private void add(String label, String value, int linesMax) {
         var all = new ArrayList<String>();
         for (String line : value.lines().toList()) {
-            String indent =
-                    " ".repeat(Math.min(LABEL, line.length() - line.stripLeading().length()));
+            String indent = " "
+                    .repeat(Math.min(LABEL, line.length() - line.stripLeading().length()));
             Text.wrapped(line.strip(), Terminal.WIDTH - LABEL - indent.length())
                     .forEach(part -> all.add(indent + part));
         }

@@ -31,8 +31,7 @@ public final class KattisText {
     /// @param remarks on the package, of which the first few are shown
     /// @param name of the problem
     /// @return lines of at most 80 columns
-    public static List<String> lines(
-            KattisJudgement judgement, List<String> remarks, String name, Paint paint) {
+    public static List<String> lines(KattisJudgement judgement, List<String> remarks, String name, Paint paint) {
         var text = new KattisText(paint);
         text.headline(judgement);
         text.failedAllTheSame(judgement);
@@ -49,16 +48,14 @@ public final class KattisText {
 
     private void headline(KattisJudgement judgement) {
         String tests = judgement.testsPassed() + " of " + judgement.testsTotal() + " tests";
-        lines.add(
-                JudgementText.verdict(judgement.verdict(), judgement.verdict().label(), paint)
-                        + Text.padded(tests, 18)
-                        + Text.right(JudgementText.duration(judgement.timings().run()), 8));
+        lines.add(JudgementText.verdict(judgement.verdict(), judgement.verdict().label(), paint)
+                + Text.padded(tests, 18)
+                + Text.right(JudgementText.duration(judgement.timings().run()), 8));
     }
 
     /// A package may accept what does not pass every test.
     private void failedAllTheSame(KattisJudgement judgement) {
-        if (judgement.verdict() == Verdict.ACCEPTED
-                && judgement.testsPassed() < judgement.testsTotal()) {
+        if (judgement.verdict() == Verdict.ACCEPTED && judgement.testsPassed() < judgement.testsTotal()) {
             note("accepted by the package's own grading, which does not ask for every test");
         }
     }
@@ -69,12 +66,8 @@ public final class KattisText {
         message.message()
                 .lines()
                 .limit(4)
-                .forEach(line ->
-                        lines.add(
-                                "  "
-                                        + Text.cut(
-                                                (line.equals(first(message)) ? place : "") + line,
-                                                Terminal.WIDTH - 2)));
+                .forEach(line -> lines.add(
+                        "  " + Text.cut((line.equals(first(message)) ? place : "") + line, Terminal.WIDTH - 2)));
     }
 
     private static String first(CompilerMessage message) {
@@ -109,19 +102,17 @@ public final class KattisText {
     }
 
     private void group(GroupResult group, int indent) {
-        String points =
-                group.score().isPresent()
-                        ? shown(group.score().getAsDouble())
-                                + (group.scoreMax().isPresent()
-                                        ? " of " + shown(group.scoreMax().getAsDouble())
-                                        : "")
-                        : "";
-        lines.add(
-                (" ".repeat(indent)
-                                + Text.padded(Text.cut(group.name(), 30), 34 - indent)
-                                + Text.padded(group.run() ? group.verdict().label() : "not run", 24)
-                                + points)
-                        .stripTrailing());
+        String points = group.score().isPresent()
+                ? shown(group.score().getAsDouble())
+                        + (group.scoreMax().isPresent()
+                                ? " of " + shown(group.scoreMax().getAsDouble())
+                                : "")
+                : "";
+        lines.add((" ".repeat(indent)
+                        + Text.padded(Text.cut(group.name(), 30), 34 - indent)
+                        + Text.padded(group.run() ? group.verdict().label() : "not run", 24)
+                        + points)
+                .stripTrailing());
         group.groups().forEach(inner -> group(inner, indent + 2));
     }
 
@@ -129,9 +120,7 @@ public final class KattisText {
         if (Double.isInfinite(number)) {
             return "any number";
         }
-        return number == Math.rint(number)
-                ? Long.toString((long) number)
-                : String.format(Locale.ROOT, "%.3f", number);
+        return number == Math.rint(number) ? Long.toString((long) number) : String.format(Locale.ROOT, "%.3f", number);
     }
 
     private void notes(List<String> sentences) {
@@ -147,7 +136,6 @@ public final class KattisText {
     }
 
     private void note(String sentence) {
-        Text.wrapped(sentence, Terminal.WIDTH - 2)
-                .forEach(line -> lines.add("  " + paint.faint(line)));
+        Text.wrapped(sentence, Terminal.WIDTH - 2).forEach(line -> lines.add("  " + paint.faint(line)));
     }
 }

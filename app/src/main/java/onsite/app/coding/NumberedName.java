@@ -10,9 +10,8 @@ final class NumberedName {
     /// A name that only ends with a number, such as `attempt2`, doesn't count. Nor does a date, or
     /// `3sum`.
     private static final Pattern NUMBERED =
-            Pattern.compile(
-                    "(?i)[_\\[]?(?:leet-?code|lc|problem|no|[pqs])?[-_. ]?0*([1-9]\\d{0,3})"
-                            + "(?![-_.]\\d\\d[-_.]\\d)(?:[^a-z0-9].*)?");
+            Pattern.compile("(?i)[_\\[]?(?:leet-?code|lc|problem|no|[pqs])?[-_. ]?0*([1-9]\\d{0,3})"
+                    + "(?![-_.]\\d\\d[-_.]\\d)(?:[^a-z0-9].*)?");
 
     private NumberedName() {}
 

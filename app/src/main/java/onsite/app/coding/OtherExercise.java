@@ -24,21 +24,17 @@ record OtherExercise(ExerciseId id, Optional<InTerminal> text) {
     ///
     /// @param name what `--problem` said, or empty
     /// @param stage what `--stage` said
-    static Optional<OtherExercise> find(
-            Surroundings surroundings, String name, Path file, @Nullable Integer stage) {
-        Optional<OtherExercise> found =
-                name.isEmpty() ? around(surroundings, file) : named(surroundings, name);
+    static Optional<OtherExercise> find(Surroundings surroundings, String name, Path file, @Nullable Integer stage) {
+        Optional<OtherExercise> found = name.isEmpty() ? around(surroundings, file) : named(surroundings, name);
         found.flatMap(OtherExercise::text).ifPresent(text -> text.requireJudgeable(file));
         if (stage == null) {
             return found;
         }
-        return Optional.of(
-                at(
-                        found.flatMap(OtherExercise::text)
-                                .orElseThrow(() ->
-                                        new BadInput(
-                                                "--stage is for labs and object designs. Add --problem lab:SLUG or object:SLUG.")),
-                        stage));
+        return Optional.of(at(
+                found.flatMap(OtherExercise::text)
+                        .orElseThrow(() -> new BadInput(
+                                "--stage is for labs and object designs. Add --problem lab:SLUG or object:SLUG.")),
+                stage));
     }
 
     static Optional<OtherExercise> named(Surroundings surroundings, String name) {
@@ -55,12 +51,10 @@ record OtherExercise(ExerciseId id, Optional<InTerminal> text) {
             return Optional.empty();
         }
         ExerciseId whole = Stage.whole(id);
-        return Optional.of(
-                text(surroundings, whole.slug())
-                        .filter(text -> text.id().equals(whole))
-                        .map(text ->
-                                at(text, Stage.of(id).map(Stage::number).orElse(text.stages())))
-                        .orElse(new OtherExercise(id, Optional.empty())));
+        return Optional.of(text(surroundings, whole.slug())
+                .filter(text -> text.id().equals(whole))
+                .map(text -> at(text, Stage.of(id).map(Stage::number).orElse(text.stages())))
+                .orElse(new OtherExercise(id, Optional.empty())));
     }
 
     /// The exercise that the file's folder is named after, because `start` names it so.
@@ -70,9 +64,8 @@ record OtherExercise(ExerciseId id, Optional<InTerminal> text) {
                 .map(Path::getFileName)
                 .map(Path::toString)
                 .filter(Slug::isSlug)
-                .filter(slug ->
-                        !Files.isDirectory(
-                                surroundings.content().resolve("problems").resolve(slug)))
+                .filter(slug -> !Files.isDirectory(
+                        surroundings.content().resolve("problems").resolve(slug)))
                 .filter(_ -> ProblemFinder.packageOf(file).isEmpty())
                 .flatMap(slug -> text(surroundings, new Slug(slug)))
                 .map(text -> at(text, 1));
@@ -86,14 +79,9 @@ record OtherExercise(ExerciseId id, Optional<InTerminal> text) {
 
     static OtherExercise at(InTerminal text, int stage) {
         if (stage < 1 || stage > text.stages()) {
-            throw new BadInput(
-                    "%s has %s, so there's no stage %s."
-                            .formatted(
-                                    text.name(),
-                                    Words.count(text.stages(), "stage", "stages"),
-                                    stage));
+            throw new BadInput("%s has %s, so there's no stage %s."
+                    .formatted(text.name(), Words.count(text.stages(), "stage", "stages"), stage));
         }
-        return new OtherExercise(
-                new Stage(text.id(), stage).idAmong(text.stages()), Optional.of(text));
+        return new OtherExercise(new Stage(text.id(), stage).idAmong(text.stages()), Optional.of(text));
     }
 }

@@ -27,10 +27,9 @@ final class OwnJudge implements AutoCloseable {
     /// @return the exit code
     /// @throws BadInput if nobody judges this exercise, or the language is not installed
     int run(JudgeTask task, Terminal terminal) throws InterruptedException {
-        Grader grader =
-                task.problem()
-                        .<Grader>map(each -> new ProblemGrader(each, own::judge))
-                        .orElseGet(() -> grader(task.submission().exercise()));
+        Grader grader = task.problem()
+                .<Grader>map(each -> new ProblemGrader(each, own::judge))
+                .orElseGet(() -> grader(task.submission().exercise()));
         Language language = task.submission().language();
         Languages.require(own.workshop().toolchain(language), language, BadInput::new);
         Grader wanted = task.explain() ? grader : new VerdictOnly(grader);
@@ -47,11 +46,7 @@ final class OwnJudge implements AutoCloseable {
     private Grader grader(ExerciseId exercise) {
         return surroundings
                 .grader(exercise, surroundings.everything(), own)
-                .orElseThrow(() ->
-                        new BadInput(
-                                "There's no exercise "
-                                        + exercise
-                                        + " that you can submit code for."));
+                .orElseThrow(() -> new BadInput("There's no exercise " + exercise + " that you can submit code for."));
     }
 
     @Override

@@ -33,15 +33,12 @@ final class PackageJudge {
 
     private static BadInput refusal(Path folder, KattisReading reading) {
         int more = reading.obstacles().size() - 1;
-        return new BadInput(
-                "The package "
-                        + folder
-                        + " can't be judged with: "
-                        + reading.obstacles().getFirst()
-                        + (more > 0
-                                ? " (and " + more + " more; ./onsite content check lists them)"
-                                : "")
-                        + ".");
+        return new BadInput("The package "
+                + folder
+                + " can't be judged with: "
+                + reading.obstacles().getFirst()
+                + (more > 0 ? " (and " + more + " more; ./onsite content check lists them)" : "")
+                + ".");
     }
 
     Verdict print(SubmittedFiles files, boolean json) throws InterruptedException {
@@ -50,8 +47,7 @@ final class PackageJudge {
         if (json) {
             terminal.out().println(KattisJson.write(judgement, remarks));
         } else {
-            KattisText.lines(judgement, remarks, pack.name(), terminal.paint())
-                    .forEach(terminal.out()::println);
+            KattisText.lines(judgement, remarks, pack.name(), terminal.paint()).forEach(terminal.out()::println);
         }
         return judgement.verdict();
     }
@@ -59,10 +55,7 @@ final class PackageJudge {
     private KattisJudgement judge(Submission submission) throws InterruptedException {
         try (SharedWorkshop shared = surroundings.workshopForOneIn(submission.language());
                 var progress = new ProgressLine(surroundings.terminal())) {
-            Languages.require(
-                    shared.workshop().toolchain(submission.language()),
-                    submission.language(),
-                    BadInput::new);
+            Languages.require(shared.workshop().toolchain(submission.language()), submission.language(), BadInput::new);
             return new KattisPackages(shared.workshop()).judge(pack, submission, progress);
         } catch (IOException e) {
             throw new BadInput("Judging failed: " + e.getMessage() + ".", e);

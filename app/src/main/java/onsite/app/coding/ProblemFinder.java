@@ -25,22 +25,20 @@ public final class ProblemFinder {
 
     /// @throws BadInput when there is none of that name, with the nearest there is
     public Problem bySlug(String slug) {
-        Optional<Problem> found =
-                named(slug).or(() -> slug.matches("\\d+") ? numbered(slug) : Optional.empty());
+        Optional<Problem> found = named(slug).or(() -> slug.matches("\\d+") ? numbered(slug) : Optional.empty());
         if (found.isPresent()) {
             return found.get();
         }
         Catalog catalog = surroundings.everything().catalog();
-        throw new BadInput(
-                "There's no problem called "
-                        + Wording.quoted(slug)
-                        + Wording.nearest(
-                                        slug,
-                                        catalog.problems().keySet().stream()
-                                                .map(Slug::text)
-                                                .toList())
-                                .map(near -> "; did you mean " + near + "?")
-                                .orElse(". To list all problems, run ./onsite problems."));
+        throw new BadInput("There's no problem called "
+                + Wording.quoted(slug)
+                + Wording.nearest(
+                                slug,
+                                catalog.problems().keySet().stream()
+                                        .map(Slug::text)
+                                        .toList())
+                        .map(near -> "; did you mean " + near + "?")
+                        .orElse(". To list all problems, run ./onsite problems."));
     }
 
     /// Reads only this problem, which is quicker than checking all content for changes.
@@ -69,22 +67,16 @@ public final class ProblemFinder {
 
     private Problem withAlias(String alias) {
         Collection<Problem> all = surroundings.everything().catalog().problems().values();
-        String similar =
-                all.stream()
-                        .filter(problem -> problem.similarTo().contains(alias))
-                        .map(problem -> " A similar problem is " + problem.slug() + ".")
-                        .findFirst()
-                        .orElse("");
+        String similar = all.stream()
+                .filter(problem -> problem.similarTo().contains(alias))
+                .map(problem -> " A similar problem is " + problem.slug() + ".")
+                .findFirst()
+                .orElse("");
         return all.stream()
                 .filter(problem -> problem.aliases().contains(alias))
                 .findFirst()
-                .orElseThrow(() ->
-                        new BadInput(
-                                "Onsite doesn't have "
-                                        + alias
-                                        + "."
-                                        + similar
-                                        + " To choose a problem, add --problem SLUG."));
+                .orElseThrow(() -> new BadInput(
+                        "Onsite doesn't have " + alias + "." + similar + " To choose a problem, add --problem SLUG."));
     }
 
     /// @throws BadInput when the folder is no package, or a broken one
@@ -93,28 +85,23 @@ public final class ProblemFinder {
             throw new BadInput(directory + " isn't a problem: it has no problem.yaml.");
         }
         Reading reading = ProblemPackage.read(directory);
-        return reading.problem()
-                .orElseThrow(() -> {
-                    Diagnostic first = reading.diagnostics().getFirst();
-                    return new BadInput(
-                            "The problem "
-                                    + directory.getFileName()
-                                    + " has a mistake: "
-                                    + first
-                                    + (reading.diagnostics().size() > 1
-                                            ? " (and "
-                                                    + (reading.diagnostics().size() - 1)
-                                                    + " more; ./onsite content check lists them)"
-                                            : ""));
-                });
+        return reading.problem().orElseThrow(() -> {
+            Diagnostic first = reading.diagnostics().getFirst();
+            return new BadInput("The problem "
+                    + directory.getFileName()
+                    + " has a mistake: "
+                    + first
+                    + (reading.diagnostics().size() > 1
+                            ? " (and "
+                                    + (reading.diagnostics().size() - 1)
+                                    + " more; ./onsite content check lists them)"
+                            : ""));
+        });
     }
 
     /// The package that contains a file.
     static Optional<Path> packageOf(Path file) {
-        return Stream.iterate(
-                        file.toAbsolutePath().normalize().getParent(),
-                        folder -> folder != null,
-                        Path::getParent)
+        return Stream.iterate(file.toAbsolutePath().normalize().getParent(), folder -> folder != null, Path::getParent)
                 .filter(folder -> Files.isRegularFile(folder.resolve("problem.yaml")))
                 .findFirst();
     }
@@ -128,14 +115,12 @@ public final class ProblemFinder {
             return inPackage(folder.get());
         }
         Path parent = file.toAbsolutePath().normalize().getParent();
-        String name =
-                parent == null || parent.getFileName() == null
-                        ? ""
-                        : parent.getFileName().toString();
+        String name = parent == null || parent.getFileName() == null
+                ? ""
+                : parent.getFileName().toString();
         String stem = String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
         return named(name)
                 .or(() -> inName(stem, name))
-                .orElseThrow(() ->
-                        new BadInput("Which problem does " + file + " solve? Add --problem SLUG."));
+                .orElseThrow(() -> new BadInput("Which problem does " + file + " solve? Add --problem SLUG."));
     }
 }

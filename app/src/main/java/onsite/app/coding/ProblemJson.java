@@ -19,13 +19,12 @@ public final class ProblemJson {
 
     /// The line of a list.
     public static ObjectNode summary(Problem problem) {
-        ObjectNode json =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("slug", problem.slug().text())
-                        .put("name", problem.name())
-                        .put("difficulty", problem.difficulty().id())
-                        .put("category", problem.category().id());
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("slug", problem.slug().text())
+                .put("name", problem.name())
+                .put("difficulty", problem.difficulty().id())
+                .put("category", problem.category().id());
         ArrayNode topics = json.putArray("topics");
         problem.topics().forEach(topics::add);
         ArrayNode languages = json.putArray("languages");
@@ -57,7 +56,7 @@ public final class ProblemJson {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         switch (signature) {
             case Signature.Function(var method, var answer) ->
-                    json.put("function", method.toString()).put("answer", answer.toString());
+                json.put("function", method.toString()).put("answer", answer.toString());
             case Signature.ClassOf(var name, var constructor, var methods, var _) -> {
                 json.put("class", name);
                 ArrayNode parameters = json.putArray("constructor");
@@ -73,9 +72,7 @@ public final class ProblemJson {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("input", Notation.showInput(problem.signature(), example.input()))
-                .put(
-                        "answer",
-                        Notation.showAnswer(problem.signature(), example.input(), example.answer()))
+                .put("answer", Notation.showAnswer(problem.signature(), example.input(), example.answer()))
                 .put("explanation", example.explanation());
     }
 

@@ -60,45 +60,42 @@ public final class ProblemPages implements Routes {
         Visit visit = house.visit(context);
         Problem problem = visit.lookup().problem(context);
         String address = Exercises.address(problem.id());
-        boolean solved =
-                visit.journal().history().lastAccepted(problem.id(), Optional.empty()).isPresent();
+        boolean solved = visit.journal()
+                .history()
+                .lastAccepted(problem.id(), Optional.empty())
+                .isPresent();
         InterviewLog.Revealed revealed = visit.journal().interviews().of(problem.slug());
         Optional<StoredSubmission> last = visit.journal().history().lastRun(problem.id());
-        String language =
-                EditorPage.language(visit, context, last)
-                        .or(() -> Stream.of(Language.values()).filter(available).findFirst())
-                        .orElse(Language.JAVA)
-                        .id();
-        var view =
-                new ProblemView(
-                        problem,
-                        Statement.of(problem),
-                        limits(problem.limits()),
-                        companies(problem),
-                        problem.followUpTo().flatMap(house.catalog()::problem),
-                        solved ? house.catalog().followUps(problem.slug()) : List.of(),
-                        language);
+        String language = EditorPage.language(visit, context, last)
+                .or(() -> Stream.of(Language.values()).filter(available).findFirst())
+                .orElse(Language.JAVA)
+                .id();
+        var view = new ProblemView(
+                problem,
+                Statement.of(problem),
+                limits(problem.limits()),
+                companies(problem),
+                problem.followUpTo().flatMap(house.catalog()::problem),
+                solved ? house.catalog().followUps(problem.slug()) : List.of(),
+                language);
         Function<String, Html> part = name -> house.templates().part("coding/" + name, view);
-        var editor =
-                new EditorView(
-                        problem.id(),
-                        address,
-                        solved,
-                        part.apply("statement"),
-                        Optional.of(interview(problem, revealed)),
-                        solved || revealed.editorial()
-                                ? new EditorView.Solution.Open(part.apply("editorial"))
-                                : new EditorView.Solution.Closed(address + "/editorial"),
-                        new EditorView.Code(
-                                codes(visit, problem),
-                                language,
-                                new EditorView.Files.One(Map.of()),
-                                true,
-                                part.apply("stating")),
-                        EditorView.Result.of(house, visit, last),
-                        List.of(
-                                new EditorView.Tab(
-                                        "input", "Your input", part.apply("input"), false)));
+        var editor = new EditorView(
+                problem.id(),
+                address,
+                solved,
+                part.apply("statement"),
+                Optional.of(interview(problem, revealed)),
+                solved || revealed.editorial()
+                        ? new EditorView.Solution.Open(part.apply("editorial"))
+                        : new EditorView.Solution.Closed(address + "/editorial"),
+                new EditorView.Code(
+                        codes(visit, problem),
+                        language,
+                        new EditorView.Files.One(Map.of()),
+                        true,
+                        part.apply("stating")),
+                EditorView.Result.of(house, visit, last),
+                List.of(new EditorView.Tab("input", "Your input", part.apply("input"), false)));
         EditorPage.show(house, visit, context, editor);
     }
 
@@ -108,25 +105,22 @@ public final class ProblemPages implements Routes {
         List<InterviewView.Question> clarifications = new ArrayList<>();
         for (int i = 0; i < interview.clarifications().size(); i++) {
             Interview.Question question = interview.clarifications().get(i);
-            clarifications.add(
-                    new InterviewView.Question(
-                            question.question(),
-                            address + "/clarifications/" + i,
-                            revealed.asked().contains(i)
-                                    ? Optional.of(Markdown.render(question.answer()))
-                                    : Optional.empty()));
+            clarifications.add(new InterviewView.Question(
+                    question.question(),
+                    address + "/clarifications/" + i,
+                    revealed.asked().contains(i) ? Optional.of(Markdown.render(question.answer())) : Optional.empty()));
         }
         int total = interview.hints().size();
         int shown = (int) revealed.hints().stream().filter(i -> i < total).count();
         return new InterviewView(
                 clarifications,
-                interview.hints().subList(0, shown).stream().map(Markdown::render).toList(),
+                interview.hints().subList(0, shown).stream()
+                        .map(Markdown::render)
+                        .toList(),
                 total,
                 shown < total ? Optional.of(address + "/hints/" + shown) : Optional.empty(),
                 interview.followUps().stream()
-                        .map(each ->
-                                new InterviewView.FollowUp(
-                                        each.question(), Markdown.render(each.answer())))
+                        .map(each -> new InterviewView.FollowUp(each.question(), Markdown.render(each.answer())))
                         .toList(),
                 Optional.of("/interview/" + problem.slug()));
     }
@@ -135,14 +129,13 @@ public final class ProblemPages implements Routes {
         List<ProblemView.Company> companies = new ArrayList<>();
         for (CompanyTags company : house.catalog().guide().companies()) {
             if (company.names(problem.slug())) {
-                companies.add(
-                        new ProblemView.Company(
-                                company.name(),
-                                "/problems?company=" + company.id(),
-                                company.indications().stream()
-                                        .filter(i -> i.problems().contains(problem.slug()))
-                                        .map(i -> i.about() + " (" + i.chapter() + ")")
-                                        .collect(Collectors.joining("; "))));
+                companies.add(new ProblemView.Company(
+                        company.name(),
+                        "/problems?company=" + company.id(),
+                        company.indications().stream()
+                                .filter(i -> i.problems().contains(problem.slug()))
+                                .map(i -> i.about() + " (" + i.chapter() + ")")
+                                .collect(Collectors.joining("; "))));
             }
         }
         return companies;
@@ -151,14 +144,11 @@ public final class ProblemPages implements Routes {
     private List<EditorCode> codes(Visit visit, Problem problem) {
         List<EditorCode> codes = new ArrayList<>();
         for (Language language : Language.values()) {
-            codes.add(
-                    EditorCode.of(
-                            language,
-                            available.test(language),
-                            Starters.of(problem.signature(), language),
-                            visit.journal()
-                                    .drafts()
-                                    .find(new Editor.OfProblem(problem.slug(), language))));
+            codes.add(EditorCode.of(
+                    language,
+                    available.test(language),
+                    Starters.of(problem.signature(), language),
+                    visit.journal().drafts().find(new Editor.OfProblem(problem.slug(), language))));
         }
         return codes;
     }
@@ -192,8 +182,7 @@ public final class ProblemPages implements Routes {
         Problem problem = visit.lookup().problem(context);
         int index = index(context, problem.interview().hints().size());
         if (index > visit.journal().interviews().of(problem.slug()).hints().size()) {
-            throw new Refusal(
-                    409, "Too early", "Hints come one at a time. Open the previous one first.");
+            throw new Refusal(409, "Too early", "Hints come one at a time. Open the previous one first.");
         }
         reveal(visit, problem, Help.HINT, index);
         context.redirect("/problems/" + problem.slug() + "#interview", HttpStatus.SEE_OTHER);

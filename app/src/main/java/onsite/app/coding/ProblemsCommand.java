@@ -61,8 +61,7 @@ public final class ProblemsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!difficulty.isEmpty() && Difficulty.of(difficulty).isEmpty()) {
-            throw new BadInput(
-                    "'" + difficulty + "' isn't a difficulty. Use easy, medium or hard.");
+            throw new BadInput("'" + difficulty + "' isn't a difficulty. Use easy, medium or hard.");
         }
         Content content = surroundings.everything();
         Catalog catalog = content.catalog();
@@ -70,26 +69,22 @@ public final class ProblemsCommand implements Callable<Integer> {
         catalog.problems().values().forEach(problem -> topics.addAll(problem.topics()));
         if (!topic.isEmpty() && !topics.contains(topic)) {
             throw new BadInput(
-                    "No problem has the topic '%s'. Use one of %s."
-                            .formatted(topic, String.join(", ", topics)));
+                    "No problem has the topic '%s'. Use one of %s.".formatted(topic, String.join(", ", topics)));
         }
         Optional<KnownList> list = KnownList.named(KnownList.of(content), String.join(" ", words));
         boolean searches = !words.isEmpty() && list.isEmpty();
         List<Exercise> found = searches ? find(content) : List.of();
-        List<Problem> chosen =
-                (!searches
-                                ? catalog.problems().values().stream()
-                                        .filter(problem ->
-                                                list.map(each -> each.has(problem)).orElse(true))
-                                : found.stream()
-                                        .filter(each -> each.id().is(ExerciseId.PROBLEM))
-                                        .flatMap(
-                                                each -> catalog.problem(each.id().slug()).stream()))
-                        .filter(problem -> topic.isEmpty() || problem.topics().contains(topic))
-                        .filter(problem ->
-                                difficulty.isEmpty()
-                                        || problem.difficulty().id().equals(difficulty))
-                        .toList();
+        List<Problem> chosen = (!searches
+                        ? catalog.problems().values().stream()
+                                .filter(problem ->
+                                        list.map(each -> each.has(problem)).orElse(true))
+                        : found.stream()
+                                .filter(each -> each.id().is(ExerciseId.PROBLEM))
+                                .flatMap(each -> catalog.problem(each.id().slug()).stream()))
+                .filter(problem -> topic.isEmpty() || problem.topics().contains(topic))
+                .filter(problem ->
+                        difficulty.isEmpty() || problem.difficulty().id().equals(difficulty))
+                .toList();
         print(random ? anyOf(chosen) : chosen);
         if (!json && !random) {
             found.stream()
@@ -110,8 +105,7 @@ public final class ProblemsCommand implements Callable<Integer> {
     private List<Exercise> find(Content content) {
         try (Store store = Store.open(surroundings.home().database())) {
             return ExerciseSearch.find(
-                    Feature.exercises(surroundings.features(), content, store.journal()),
-                    String.join(" ", words));
+                    Feature.exercises(surroundings.features(), content, store.journal()), String.join(" ", words));
         }
     }
 
@@ -121,8 +115,7 @@ public final class ProblemsCommand implements Callable<Integer> {
         surroundings
                 .terminal()
                 .out()
-                .println(
-                        id + Text.cut(exercise.name(), Math.max(10, Terminal.WIDTH - id.length())));
+                .println(id + Text.cut(exercise.name(), Math.max(10, Terminal.WIDTH - id.length())));
     }
 
     private List<Problem> anyOf(List<Problem> problems) {
@@ -130,8 +123,9 @@ public final class ProblemsCommand implements Callable<Integer> {
         try (Store store = Store.open(surroundings.home().database())) {
             progress = Progress.of(store.journal().history().standings());
         }
-        List<Problem> unsolved =
-                problems.stream().filter(problem -> !progress.solved(problem.slug())).toList();
+        List<Problem> unsolved = problems.stream()
+                .filter(problem -> !progress.solved(problem.slug()))
+                .toList();
         List<Problem> some = unsolved.isEmpty() ? problems : unsolved;
         return some.isEmpty()
                 ? some
@@ -147,14 +141,11 @@ public final class ProblemsCommand implements Callable<Integer> {
             return;
         }
         for (Problem problem : problems) {
-            String start =
-                    Text.padded(problem.slug().text(), SLUG_WIDTH)
-                            + " "
-                            + Text.padded(problem.difficulty().id(), DIFFICULTY_WIDTH);
+            String start = Text.padded(problem.slug().text(), SLUG_WIDTH)
+                    + " "
+                    + Text.padded(problem.difficulty().id(), DIFFICULTY_WIDTH);
             String topics =
-                    Text.cut(
-                            String.join(", ", problem.topics()),
-                            Math.max(10, Terminal.WIDTH - start.length()));
+                    Text.cut(String.join(", ", problem.topics()), Math.max(10, Terminal.WIDTH - start.length()));
             terminal.out().println((start + terminal.paint().faint(topics)).stripTrailing());
         }
         terminal.out().println(problems.size() == 1 ? "1 problem" : problems.size() + " problems");

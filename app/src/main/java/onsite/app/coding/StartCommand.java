@@ -33,36 +33,28 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "start",
-        description =
-                "Creates starter code for a problem, a lab, an object design, a bug squash or an assisted round.")
+        description = "Creates starter code for a problem, a lab, an object design, a bug squash or an assisted round.")
 public final class StartCommand implements Callable<Integer> {
     private final Surroundings surroundings;
 
-    @Spec private @Nullable CommandSpec spec;
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Parameters(
             paramLabel = "SLUG",
-            description =
-                    "the problem, or a name such as lab:like-counter, object:chat or squash:letters")
+            description = "the problem, or a name such as lab:like-counter, object:chat or squash:letters")
     private String slug = "";
 
-    @Option(
-            names = "--lang",
-            paramLabel = "L",
-            description = "java, python or go; not needed for a bug squash")
+    @Option(names = "--lang", paramLabel = "L", description = "java, python or go; not needed for a bug squash")
     private String language = "";
 
-    @Option(
-            names = "--dir",
-            paramLabel = "D",
-            description = "the folder; by default, a new one named SLUG")
+    @Option(names = "--dir", paramLabel = "D", description = "the folder; by default, a new one named SLUG")
     private @Nullable Path directory;
 
     @Option(
             names = "--stage",
             paramLabel = "N",
-            description =
-                    "of an object design: adds its task and the interviewer's files to your folder")
+            description = "of an object design: adds its task and the interviewer's files to your folder")
     private int stage = 1;
 
     public StartCommand(Surroundings surroundings) {
@@ -93,10 +85,8 @@ public final class StartCommand implements Callable<Integer> {
     /// @param only the exercise's language, if it has just one
     private Language spoken(Optional<Language> only) {
         if (language.isEmpty()) {
-            return only.orElseThrow(() ->
-                    new ParameterException(
-                            Objects.requireNonNull(spec).commandLine(),
-                            "Missing required option: '--lang=L'"));
+            return only.orElseThrow(() -> new ParameterException(
+                    Objects.requireNonNull(spec).commandLine(), "Missing required option: '--lang=L'"));
         }
         Language named = Languages.named(language, BadInput::new);
         if (only.isPresent() && only.get() != named) {
@@ -106,24 +96,17 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     private BadInput unknown() {
-        return new BadInput(
-                "Onsite has no starter code for "
-                        + slug
-                        + (slug.startsWith(Exercises.SQUASH + ":")
-                                ? ". The bug squashes are in "
-                                        + surroundings.content().resolve(Squashes.FOLDER)
-                                        + "."
-                                : ". To see what you can start, run ./onsite problems or ./onsite lab list."));
+        return new BadInput("Onsite has no starter code for "
+                + slug
+                + (slug.startsWith(Exercises.SQUASH + ":")
+                        ? ". The bug squashes are in " + surroundings.content().resolve(Squashes.FOLDER) + "."
+                        : ". To see what you can start, run ./onsite problems or ./onsite lab list."));
     }
 
     private void start(Problem problem, Language spoken) {
         Path file = folder(slug).resolve(spoken.fileName());
         write(file, Starters.of(problem.signature(), spoken));
-        tell(
-                file,
-                problem.name(),
-                spoken,
-                judging(file, isFoundFromFolder(slug) ? "" : "--problem " + slug + " "));
+        tell(file, problem.name(), spoken, judging(file, isFoundFromFolder(slug) ? "" : "--problem " + slug + " "));
     }
 
     private void start(InTerminal exercise, Language spoken) {
@@ -144,23 +127,16 @@ public final class StartCommand implements Callable<Integer> {
                 file,
                 exercise.name(),
                 spoken,
-                own.isEmpty()
-                        ? judging(file, which + (exercise.stages() > 1 ? "--stage 1 " : ""))
-                        : own);
+                own.isEmpty() ? judging(file, which + (exercise.stages() > 1 ? "--stage 1 " : "")) : own);
         surroundings.terminal().out().println();
         surroundings
                 .terminal()
                 .out()
-                .println(
-                        "Read the task: "
-                                + (files.containsKey(task.toString())
-                                        ? folder.resolve(task)
-                                        : task));
+                .println("Read the task: " + (files.containsKey(task.toString()) ? folder.resolve(task) : task));
     }
 
     private BadInput withoutHandout() {
-        return new BadInput(
-                "Only object designs get new files at later stages. Leave out --stage.");
+        return new BadInput("Only object designs get new files at later stages. Leave out --stage.");
     }
 
     /// Replaces only files that an earlier stage handed out, and that nobody has changed.
@@ -173,9 +149,7 @@ public final class StartCommand implements Callable<Integer> {
         String name = exercise.id().slug().text();
         Path folder = folder(name);
         if (first.keySet().stream()
-                .noneMatch(each ->
-                        each.endsWith("." + spoken.extension())
-                                && Files.exists(folder.resolve(each)))) {
+                .noneMatch(each -> each.endsWith("." + spoken.extension()) && Files.exists(folder.resolve(each)))) {
             throw new BadInput(
                     "There's no earlier stage in %s in %s. Name your folder with --dir, or leave out --stage to begin."
                             .formatted(spoken.label(), folder));
@@ -184,11 +158,9 @@ public final class StartCommand implements Callable<Integer> {
         try {
             for (String each : files.keySet()) {
                 Path file = folder.resolve(each);
-                if (Files.exists(file)
-                        && !isHandedOut(exercise, spoken, each, Files.readString(file))) {
-                    throw new BadInput(
-                            "Stage %d would replace %s, which you wrote or changed. Move it away first."
-                                    .formatted(stage, file));
+                if (Files.exists(file) && !isHandedOut(exercise, spoken, each, Files.readString(file))) {
+                    throw new BadInput("Stage %d would replace %s, which you wrote or changed. Move it away first."
+                            .formatted(stage, file));
                 }
             }
             for (var each : files.entrySet()) {
@@ -201,15 +173,13 @@ public final class StartCommand implements Callable<Integer> {
         var out = surroundings.terminal().out();
         out.println("Updated the interviewer's files in %s for stage %d.".formatted(folder, stage));
         out.println();
-        out.println(
-                "  ./onsite judge %s--stage %d %s    judges it"
-                        .formatted(which, stage, ShellQuoting.quote(folder.toString())));
+        out.println("  ./onsite judge %s--stage %d %s    judges it"
+                .formatted(which, stage, ShellQuoting.quote(folder.toString())));
         out.println();
         out.println("Read the task: " + folder.resolve(exercise.statement(stage)));
     }
 
-    private static boolean isHandedOut(
-            InTerminal exercise, Language spoken, String name, String text) {
+    private static boolean isHandedOut(InTerminal exercise, Language spoken, String name, String text) {
         return IntStream.rangeClosed(1, exercise.stages())
                 .anyMatch(number -> text.equals(exercise.handout(spoken, number).get(name)));
     }
@@ -239,8 +209,7 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     private static BadInput taken(String file) {
-        return new BadInput(
-                file + " already exists. Choose another folder with --dir, or move the file away.");
+        return new BadInput(file + " already exists. Choose another folder with --dir, or move the file away.");
     }
 
     private static void write(Path file, String text) {

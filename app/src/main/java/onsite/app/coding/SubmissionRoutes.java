@@ -62,19 +62,14 @@ public final class SubmissionRoutes implements Routes {
         Visit visit = house.visit(context);
         ObjectNode body = Body.json(context);
         Submission submission = visit.lookup().submission(body);
-        String version =
-                submission.exercise().is(ExerciseId.PROBLEM)
-                        ? visit.lookup().problem(submission.exercise().slug().text()).version()
-                        : content.toString();
+        String version = submission.exercise().is(ExerciseId.PROBLEM)
+                ? visit.lookup().problem(submission.exercise().slug().text()).version()
+                : content.toString();
         if (!version.equals(Body.text(body, "version"))) {
-            throw new Refusal(
-                    409,
-                    "Problem changed",
-                    "The problem has changed since Onsite started. Restart Onsite.");
+            throw new Refusal(409, "Problem changed", "The problem has changed since Onsite started. Restart Onsite.");
         }
         SubmissionId id = submissions.nextId();
-        new EventStream(context, id)
-                .follow(listener -> Optional.of(submissions.judge(id, submission, listener)));
+        new EventStream(context, id).follow(listener -> Optional.of(submissions.judge(id, submission, listener)));
     }
 
     /// Runs the samples, unless `inputs` has others.
@@ -82,11 +77,9 @@ public final class SubmissionRoutes implements Routes {
         Visit visit = house.visit(context);
         ObjectNode body = Body.json(context);
         Submission submission = visit.lookup().submission(body);
-        Scope scope =
-                body.hasNonNull("inputs")
-                        ? new Scope.Custom(
-                                inputs(visit, submission.exercise(), Body.text(body, "inputs")))
-                        : new Scope.Samples();
+        Scope scope = body.hasNonNull("inputs")
+                ? new Scope.Custom(inputs(visit, submission.exercise(), Body.text(body, "inputs")))
+                : new Scope.Samples();
         handIn(visit, context, submission, scope);
     }
 
@@ -94,8 +87,7 @@ public final class SubmissionRoutes implements Routes {
     private List<String> inputs(Visit visit, ExerciseId exercise, String text) {
         return exercise.is(Exercises.SQUASH)
                 ? List.of(text)
-                : inputCheck.inputs(
-                        visit.lookup().problem(exercise.slug().text()), text, INPUTS_MAX);
+                : inputCheck.inputs(visit.lookup().problem(exercise.slug().text()), text, INPUTS_MAX);
     }
 
     private void handIn(Visit visit, Context context, Submission submission, Scope scope) {
@@ -107,17 +99,15 @@ public final class SubmissionRoutes implements Routes {
             Json.answer(context.status(202), json);
             return;
         }
-        Judgement judgement =
-                submissions
-                        .await(id)
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        503,
-                                        "Postponed",
-                                        "Submission "
-                                                + id
-                                                + " is saved, but Onsite can't finish judging it"
-                                                + " now. It will get its verdict later."));
+        Judgement judgement = submissions
+                .await(id)
+                .orElseThrow(() -> new Refusal(
+                        503,
+                        "Postponed",
+                        "Submission "
+                                + id
+                                + " is saved, but Onsite can't finish judging it"
+                                + " now. It will get its verdict later."));
         Json.answer(context, JudgementJson.of(id.text(), judgement));
     }
 
@@ -131,18 +121,14 @@ public final class SubmissionRoutes implements Routes {
         Visit visit = house.visit(context);
         StoredSubmission stored = visit.lookup().submission(context);
         Submission submission = stored.submission();
-        ObjectNode json =
-                stored.judged()
-                        .filter(
-                                StoredSubmission.Judged
-                                        ::explained) // a waiting client gets the explanation too
-                        .map(judged -> JudgementJson.of(stored.id().text(), judged.judgement()))
-                        .orElseGet(() ->
-                                Json.object()
-                                        .put("id", stored.id().text())
-                                        .putNull("verdict")
-                                        .put("language", submission.language().id())
-                                        .put("problem", submission.exercise().shortText()));
+        ObjectNode json = stored.judged()
+                .filter(StoredSubmission.Judged::explained) // a waiting client gets the explanation too
+                .map(judged -> JudgementJson.of(stored.id().text(), judged.judgement()))
+                .orElseGet(() -> Json.object()
+                        .put("id", stored.id().text())
+                        .putNull("verdict")
+                        .put("language", submission.language().id())
+                        .put("problem", submission.exercise().shortText()));
         json.put("at", stored.at().toString());
         submission.statedTime().ifPresent(stated -> json.put("stated", stated.notation()));
         ObjectNode files = json.putObject("files");

@@ -34,26 +34,21 @@ record SubmittedFiles(List<Path> given, String named) {
         boolean squash = exercise.is(Exercises.SQUASH);
         if (isProgram(exercise) && given.size() == 1 && Files.isRegularFile(given.getFirst())) {
             // One file stands for its whole program.
-            return new SubmittedFiles(
-                            List.of(given.getFirst().toAbsolutePath().resolveSibling("")), named)
+            return new SubmittedFiles(List.of(given.getFirst().toAbsolutePath().resolveSibling("")), named)
                     .to(exercise);
         }
         SortedMap<String, String> texts =
                 texts(file -> isSource(name(file)) || (squash && name(file).equals(Squash.TESTS)));
-        String first =
-                texts.keySet().stream()
-                        .filter(name -> !name.equals(Squash.TESTS))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        "There's no source code in " + given.getFirst() + "."));
+        String first = texts.keySet().stream()
+                .filter(name -> !name.equals(Squash.TESTS))
+                .findFirst()
+                .orElseThrow(() -> new BadInput("There's no source code in " + given.getFirst() + "."));
         return submission(exercise, SourceFile.language(Path.of(first), named), texts);
     }
 
     /// The source file of a folder that has exactly one; otherwise the path itself.
     static Path onlySource(Path path) {
-        List<Path> sources =
-                Files.isDirectory(path) ? inside(path, file -> isSource(name(file))) : List.of();
+        List<Path> sources = Files.isDirectory(path) ? inside(path, file -> isSource(name(file))) : List.of();
         return sources.size() == 1 ? sources.getFirst() : path;
     }
 
@@ -72,8 +67,7 @@ record SubmittedFiles(List<Path> given, String named) {
         return submission(ExerciseId.problem(pack.slug()), languageFor(texts), texts);
     }
 
-    private static Submission submission(
-            ExerciseId exercise, Language language, SortedMap<String, String> texts) {
+    private static Submission submission(ExerciseId exercise, Language language, SortedMap<String, String> texts) {
         try {
             return new Submission(exercise, language, texts, Optional.empty());
         } catch (IllegalArgumentException e) {
@@ -103,10 +97,9 @@ record SubmittedFiles(List<Path> given, String named) {
             List<Path> kept = files.filter(choice::takes).sorted().toList();
             for (Path each : kept) {
                 if (Files.isDirectory(each)) {
-                    throw new BadInput(
-                            each
-                                    + " is a folder. Move its files into the folder of the submission, because"
-                                    + " Onsite doesn't read subfolders.");
+                    throw new BadInput(each
+                            + " is a folder. Move its files into the folder of the submission, because"
+                            + " Onsite doesn't read subfolders.");
                 }
             }
             return kept;
@@ -126,7 +119,10 @@ record SubmittedFiles(List<Path> given, String named) {
 
     private static String text(SourceFile file) {
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(file.bytes().duplicate()).toString();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(file.bytes().duplicate())
+                    .toString();
         } catch (CharacterCodingException e) {
             throw new BadInput(file.path() + " is binary: a submission is text in UTF-8.", e);
         }
@@ -136,29 +132,25 @@ record SubmittedFiles(List<Path> given, String named) {
         if (!named.isEmpty()) {
             return Languages.named(named, BadInput::new);
         }
-        List<Language> languages =
-                files.keySet().stream()
-                        .flatMap(name -> KattisPackage.languageOf(name).stream())
-                        .distinct()
-                        .toList();
+        List<Language> languages = files.keySet().stream()
+                .flatMap(name -> KattisPackage.languageOf(name).stream())
+                .distinct()
+                .toList();
         if (languages.isEmpty()) {
             files.keySet().forEach(SubmittedFiles::requireSupported);
         }
         if (languages.size() != 1) {
-            throw new BadInput(
-                    "The language of "
-                            + String.join(", ", files.keySet())
-                            + " is unclear. Rename the files to end in .java, .py or .go, or add"
-                            + " --lang.");
+            throw new BadInput("The language of "
+                    + String.join(", ", files.keySet())
+                    + " is unclear. Rename the files to end in .java, .py or .go, or add"
+                    + " --lang.");
         }
         return languages.getFirst();
     }
 
     private static void requireSupported(String name) {
-        KattisPackage.unsupportedLanguageOf(name)
-                .ifPresent(language -> {
-                    throw new BadInput(
-                            name + " is in " + language + ". Onsite supports Java, Python and Go.");
-                });
+        KattisPackage.unsupportedLanguageOf(name).ifPresent(language -> {
+            throw new BadInput(name + " is in " + language + ". Onsite supports Java, Python and Go.");
+        });
     }
 }

@@ -41,15 +41,10 @@ public final class WatchCommand implements Callable<Integer> {
 
     private final Surroundings surroundings;
 
-    @Parameters(
-            paramLabel = "FILE",
-            description = "the solution, or the folder of a bug squash or an object design")
+    @Parameters(paramLabel = "FILE", description = "the solution, or the folder of a bug squash or an object design")
     private Path file = Path.of("");
 
-    @Option(
-            names = "--problem",
-            paramLabel = "SLUG",
-            description = "not needed for a file inside a package")
+    @Option(names = "--problem", paramLabel = "SLUG", description = "not needed for a file inside a package")
     private String slug = "";
 
     @Option(names = "--stage", paramLabel = "N", description = OtherExercise.STAGE_HELP)
@@ -59,8 +54,7 @@ public final class WatchCommand implements Callable<Integer> {
     private String language = "";
 
     /// @param read throws a `BadInput` if the files can't be judged as they are
-    private record Watched(
-            Supplier<Submission> read, Optional<Problem> problem, Optional<InTerminal> text) {
+    private record Watched(Supplier<Submission> read, Optional<Problem> problem, Optional<InTerminal> text) {
         JudgeTask task(Submission submission) {
             return new JudgeTask(problem, text, submission, false, true);
         }
@@ -144,7 +138,9 @@ public final class WatchCommand implements Callable<Integer> {
                 && Files.exists(file)) {
             var files = new SubmittedFiles(List.of(file), language);
             return new Watched(
-                    () -> files.to(other.get().id()), Optional.empty(), other.get().text());
+                    () -> files.to(other.get().id()),
+                    Optional.empty(),
+                    other.get().text());
         }
         Language spoken = SourceFile.read(file).language(language);
         if (other.isPresent()) {
@@ -156,9 +152,7 @@ public final class WatchCommand implements Callable<Integer> {
         var finder = new ProblemFinder(surroundings);
         Problem problem = slug.isEmpty() ? finder.around(file) : finder.bySlug(slug);
         return new Watched(
-                () -> SourceFile.read(file).submission(problem.id(), spoken),
-                Optional.of(problem),
-                Optional.empty());
+                () -> SourceFile.read(file).submission(problem.id(), spoken), Optional.of(problem), Optional.empty());
     }
 
     /// Returns when something in the folder has changed and nothing does any more.

@@ -39,18 +39,17 @@ public final class CommandOutput {
     }
 
     private PrintStream stream(byte kind) {
-        var frames =
-                new OutputStream() {
-                    @Override
-                    public void write(int b) {
-                        write(new byte[] {(byte) b}, 0, 1);
-                    }
+        var frames = new OutputStream() {
+            @Override
+            public void write(int b) {
+                write(new byte[] {(byte) b}, 0, 1);
+            }
 
-                    @Override
-                    public void write(byte[] bytes, int from, int length) {
-                        send(kind, length, ByteBuffer.wrap(bytes, from, length));
-                    }
-                };
+            @Override
+            public void write(byte[] bytes, int from, int length) {
+                send(kind, length, ByteBuffer.wrap(bytes, from, length));
+            }
+        };
         return new PrintStream(frames, false, StandardCharsets.UTF_8);
     }
 

@@ -16,9 +16,7 @@ public final class Failure {
 
     /// @return the exit code
     public static int told(Exception e, Terminal terminal) {
-        if (e instanceof BadInput
-                || e instanceof StoreException
-                || e instanceof WebServer.PortInUse) {
+        if (e instanceof BadInput || e instanceof StoreException || e instanceof WebServer.PortInUse) {
             terminal.err().println(e.getMessage());
             return Exit.BAD_INPUT;
         }

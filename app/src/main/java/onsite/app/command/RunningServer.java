@@ -36,27 +36,21 @@ public record RunningServer(int port, long pid, long started, String build, Stri
     /// [ServerClient] can't afford a JSON library, and the launcher reads `pid`, too. Older builds
     /// wrote no key.
     private static final Pattern JSON =
-            Pattern.compile(
-                    "\\{\"port\":(\\d{1,5}),\"pid\":(\\d{1,18}),\"started\":(\\d{1,18}),"
-                            + "\"build\":\"(\\w*)\"(?:,\"key\":\"([\\w-]*)\")?}");
+            Pattern.compile("\\{\"port\":(\\d{1,5}),\"pid\":(\\d{1,18}),\"started\":(\\d{1,18}),"
+                    + "\"build\":\"(\\w*)\"(?:,\"key\":\"([\\w-]*)\")?}");
 
     /// Process start times can shift when the system clock is corrected.
     private static final Duration DRIFT_MAX = Duration.ofSeconds(10);
 
     /// Announces the server of this process.
-    public static RunningServer announce(Home home, int port, Map<String, String> environment)
-            throws IOException {
+    public static RunningServer announce(Home home, int port, Map<String, String> environment) throws IOException {
         ProcessHandle self = ProcessHandle.current();
         String key = UUID.randomUUID().toString();
         var server = new RunningServer(port, self.pid(), started(self), build(environment), key);
         // Only its owner can read a temporary file.
         Path unfinished = Files.createTempFile(home.directory(), "server", ".tmp");
         Files.writeString(unfinished, server.json());
-        Files.move(
-                unfinished,
-                server.file(home),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        Files.move(unfinished, server.file(home), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         return server;
     }
 
@@ -86,13 +80,13 @@ public record RunningServer(int port, long pid, long started, String build, Stri
     }
 
     private boolean has(String given) {
-        return MessageDigest.isEqual(
-                key.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+        return MessageDigest.isEqual(key.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Optional<RunningServer> find(Home home, Predicate<RunningServer> wanted) {
         try (Stream<Path> files = Files.list(home.directory())) {
-            return files.filter(file -> FILE.matcher(file.getFileName().toString()).matches())
+            return files.filter(
+                            file -> FILE.matcher(file.getFileName().toString()).matches())
                     .flatMap(RunningServer::read)
                     .filter(RunningServer::isAlive)
                     .filter(wanted)
@@ -113,13 +107,12 @@ public record RunningServer(int port, long pid, long started, String build, Stri
             if (!json.matches()) {
                 return Stream.empty();
             }
-            return Stream.of(
-                    new RunningServer(
-                            Integer.parseInt(json.group(1)),
-                            Long.parseLong(json.group(2)),
-                            Long.parseLong(json.group(3)),
-                            json.group(4),
-                            Objects.requireNonNullElse(json.group(5), "")));
+            return Stream.of(new RunningServer(
+                    Integer.parseInt(json.group(1)),
+                    Long.parseLong(json.group(2)),
+                    Long.parseLong(json.group(3)),
+                    json.group(4),
+                    Objects.requireNonNullElse(json.group(5), "")));
         } catch (IOException e) {
             return Stream.empty(); // not a server's file, or it was just deleted
         }

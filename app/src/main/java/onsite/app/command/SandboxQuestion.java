@@ -40,11 +40,10 @@ final class SandboxQuestion implements Consumer<List<String>> {
             }
         }
         if (!waiver.isGiven()) {
-            throw new BadInput(
-                    "Onsite ran nothing, because there's no sandbox here: ./onsite doctor says why,"
-                            + " and "
-                            + Waiver.VARIABLE
-                            + "=yes runs code without one.");
+            throw new BadInput("Onsite ran nothing, because there's no sandbox here: ./onsite doctor says why,"
+                    + " and "
+                    + Waiver.VARIABLE
+                    + "=yes runs code without one.");
         }
     }
 

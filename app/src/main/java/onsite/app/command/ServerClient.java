@@ -24,8 +24,7 @@ import onsite.app.web.AccessToken;
 /// logging: that would take longer than the verdict.
 ///
 /// @param content the content folder, absolute
-public record ServerClient(
-        Terminal terminal, Map<String, String> environment, Path userHome, Path content) {
+public record ServerClient(Terminal terminal, Map<String, String> environment, Path userHome, Path content) {
     private static final int CONNECT_MILLIS_MAX = 1_000;
 
     /// The server sends something every 15 seconds.
@@ -53,18 +52,10 @@ public record ServerClient(
 
     private Reply send(RunningServer server, Home home, List<String> words) throws IOException {
         Path directory = Path.of("").toAbsolutePath();
-        var command =
-                new CommandRequest(
-                        server.key(),
-                        directory,
-                        content,
-                        terminal.paint(),
-                        terminal.lively(),
-                        words);
+        var command = new CommandRequest(server.key(), directory, content, terminal.paint(), terminal.lively(), words);
         try (var socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(
-                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.port()),
-                    CONNECT_MILLIS_MAX);
+                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.port()), CONNECT_MILLIS_MAX);
             socket.setSoTimeout(SILENCE_MILLIS_MAX);
             socket.getOutputStream().write(request(command.bytes(), AccessToken.read(home)));
             var response = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -112,10 +103,7 @@ public record ServerClient(
                 kind = frames.readByte();
             }
             return new Reply(
-                    kind == CommandOutput.EXIT
-                            ? OptionalInt.of(frames.readInt())
-                            : OptionalInt.empty(),
-                    lines);
+                    kind == CommandOutput.EXIT ? OptionalInt.of(frames.readInt()) : OptionalInt.empty(), lines);
         } catch (IOException e) {
             return new Reply(OptionalInt.empty(), lines);
         }

@@ -29,8 +29,7 @@ public record SourceFile(Path path, ByteBuffer bytes) {
             long size = Files.size(path);
             if (size > Submission.SOURCE_BYTES_MAX) {
                 throw new BadInput(
-                        "%s has %s bytes. The limit is %s."
-                                .formatted(path, size, Submission.SOURCE_BYTES_MAX));
+                        "%s has %s bytes. The limit is %s.".formatted(path, size, Submission.SOURCE_BYTES_MAX));
             }
             return new SourceFile(path, ByteBuffer.wrap(Files.readAllBytes(path)));
         } catch (IOException e) {
@@ -44,14 +43,15 @@ public record SourceFile(Path path, ByteBuffer bytes) {
     /// @throws BadInput when it is empty, binary or in another encoding than UTF-8
     public Submission submission(ExerciseId exercise, Language language) {
         String given = String.valueOf(path.getFileName());
-        boolean kept =
-                Submission.takesName(given)
-                        && Language.ofFileName(given).filter(language::equals).isPresent();
+        boolean kept = Submission.takesName(given)
+                && Language.ofFileName(given).filter(language::equals).isPresent();
         String name = kept ? given : language.fileName();
         try {
-            String text = StandardCharsets.UTF_8.newDecoder().decode(bytes.duplicate()).toString();
-            return new Submission(
-                    exercise, language, new TreeMap<>(Map.of(name, text)), Optional.empty());
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(bytes.duplicate())
+                    .toString();
+            return new Submission(exercise, language, new TreeMap<>(Map.of(name, text)), Optional.empty());
         } catch (CharacterCodingException e) {
             String is = isBinary() ? " is binary" : " isn't in UTF-8";
             throw new BadInput(path + is + ". A submission must be text in UTF-8.", e);
@@ -87,10 +87,7 @@ public record SourceFile(Path path, ByteBuffer bytes) {
         }
         String name = String.valueOf(path.getFileName());
         return Language.ofFileName(name)
-                .orElseThrow(() ->
-                        new BadInput(
-                                "Which language is "
-                                        + name
-                                        + "? Rename it to end in .java, .py or .go, or add --lang."));
+                .orElseThrow(() -> new BadInput(
+                        "Which language is " + name + "? Rename it to end in .java, .py or .go, or add --lang."));
     }
 }

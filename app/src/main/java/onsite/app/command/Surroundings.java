@@ -61,8 +61,7 @@ public record Surroundings(
 
     /// Standard input, if a person types it.
     public Optional<InputStream> keyboard() {
-        return Optional.of(System.in)
-                .filter(_ -> "terminal".equals(System.getProperty("onsite.in")));
+        return Optional.of(System.in).filter(_ -> "terminal".equals(System.getProperty("onsite.in")));
     }
 
     public ServerClient server() {
@@ -83,8 +82,7 @@ public record Surroundings(
     /// Never asks in the terminal.
     public SharedWorkshop workshopForServer() {
         Home home = home();
-        return new SharedWorkshop(
-                () -> open(settings().forOnePerson()), new Waiver(() -> home, environment));
+        return new SharedWorkshop(() -> open(settings().forOnePerson()), new Waiver(() -> home, environment));
     }
 
     /// Times this many programs at once.
@@ -102,8 +100,7 @@ public record Surroundings(
 
     /// Runs nothing without a sandbox, whatever the data folder and the environment say.
     public SharedWorkshop workshopForGroup() {
-        return new SharedWorkshop(
-                () -> open(settings()), new Waiver(this::home, environment, false));
+        return new SharedWorkshop(() -> open(settings()), new Waiver(this::home, environment, false));
     }
 
     /// A workshop for a single submission: it opens faster and doesn't start other languages.
@@ -114,9 +111,7 @@ public record Surroundings(
     private SharedWorkshop asking(Supplier<WorkshopSettings> settings) {
         var waiver = new Waiver(this::home, environment);
         return new SharedWorkshop(
-                () -> open(settings.get().forOnePerson()),
-                waiver,
-                new SandboxQuestion(waiver, terminal, keyboard()));
+                () -> open(settings.get().forOnePerson()), waiver, new SandboxQuestion(waiver, terminal, keyboard()));
     }
 
     private WorkshopSettings settings() {
@@ -129,10 +124,9 @@ public record Surroundings(
     private Path toolchains(Path cache) {
         return Optional.ofNullable(System.getProperty("onsite.toolchains"))
                 .map(Path::of)
-                .or(() ->
-                        snapshot.map(Path::getParent)
-                                .filter(Files::isWritable)
-                                .map(build -> build.resolve("toolchains")))
+                .or(() -> snapshot.map(Path::getParent)
+                        .filter(Files::isWritable)
+                        .map(build -> build.resolve("toolchains")))
                 .orElse(cache);
     }
 
@@ -150,12 +144,7 @@ public record Surroundings(
                     MachineTrouble.behind(e)
                             .filter(MachineTrouble.DISK::equals)
                             .map(MachineTrouble::sentence)
-                            .orElse(
-                                    "The judge can't use "
-                                            + settings.cacheDir()
-                                            + ": "
-                                            + e.getMessage()
-                                            + "."),
+                            .orElse("The judge can't use " + settings.cacheDir() + ": " + e.getMessage() + "."),
                     e);
         }
     }
@@ -179,8 +168,7 @@ public record Surroundings(
     /// @throws BadInput where there are no problems
     public Content everything() {
         requireProblems();
-        return snapshot.map(file -> Snapshot.read(content, file))
-                .orElseGet(() -> Content.read(content));
+        return snapshot.map(file -> Snapshot.read(content, file)).orElseGet(() -> Content.read(content));
     }
 
     /// What a person practiced.
@@ -196,11 +184,10 @@ public record Surroundings(
 
     private void requireProblems() {
         if (!Files.isDirectory(content.resolve("problems"))) {
-            throw new BadInput(
-                    "There are no problems at "
-                            + content
-                            + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains"
-                            + " problems/.");
+            throw new BadInput("There are no problems at "
+                    + content
+                    + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains"
+                    + " problems/.");
         }
     }
 
@@ -212,11 +199,10 @@ public record Surroundings(
     /// @throws BadInput when there is nothing that could be read as cards
     public Decks requireCards(Decks decks) {
         if (decks.decks().isEmpty() && decks.diagnostics().isEmpty()) {
-            throw new BadInput(
-                    "There are no cards at "
-                            + content
-                            + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains"
-                            + " cards/.");
+            throw new BadInput("There are no cards at "
+                    + content
+                    + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains"
+                    + " cards/.");
         }
         return decks;
     }

@@ -20,8 +20,9 @@ public interface Feature {
 
     /// Everything that people can practice.
     static Exercises exercises(List<Feature> features, Content content, Journal journal) {
-        return new Exercises(
-                features.stream().map(feature -> feature.shelf(content, journal)).toList());
+        return new Exercises(features.stream()
+                .map(feature -> feature.shelf(content, journal))
+                .toList());
     }
 
     /// Where people practice its exercises: `/KIND/SLUG`, unless [Exercises#address] says

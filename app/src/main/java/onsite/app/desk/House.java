@@ -78,12 +78,7 @@ public record House(
                 journal,
                 history,
                 new SelfRating(history, journal.done(), clock),
-                new Lookup(
-                        catalog(),
-                        history.exercises(),
-                        submissions::judges,
-                        journal.history()::find,
-                        toolchains),
+                new Lookup(catalog(), history.exercises(), submissions::judges, journal.history()::find, toolchains),
                 new DraftExchange(journal, clock),
                 results().with(done -> next.apply(person).after(done), catalog()::followUps),
                 () -> next.apply(person));
@@ -92,20 +87,15 @@ public record House(
     /// Adds the routes with which people rate themselves.
     ///
     /// @param path of the exercise's page
-    public void addRating(
-            RoutesConfig routes, String path, BiFunction<Visit, Context, Exercise> exercise) {
-        routes.post(
-                path + "/done",
-                context -> {
-                    Visit visit = visit(context);
-                    visit.rating().done(context, exercise.apply(visit, context));
-                });
-        routes.post(
-                path + "/undo",
-                context -> {
-                    Visit visit = visit(context);
-                    visit.rating().undo(context, exercise.apply(visit, context));
-                });
+    public void addRating(RoutesConfig routes, String path, BiFunction<Visit, Context, Exercise> exercise) {
+        routes.post(path + "/done", context -> {
+            Visit visit = visit(context);
+            visit.rating().done(context, exercise.apply(visit, context));
+        });
+        routes.post(path + "/undo", context -> {
+            Visit visit = visit(context);
+            visit.rating().undo(context, exercise.apply(visit, context));
+        });
     }
 
     /// For mock rounds, which give no hints and don't suggest a next step.
@@ -135,8 +125,7 @@ public record House(
     }
 
     /// Responds with a page, as [Templates#show] does.
-    public void show(
-            Context context, String template, String title, Chrome.Section section, Object view) {
+    public void show(Context context, String template, String title, Chrome.Section section, Object view) {
         templates.show(
                 context,
                 template,

@@ -47,17 +47,15 @@ public record Visit(
     /// The language of the person's target, or the last one used, whichever is newer. Object
     /// designs in Java don't count, because many exist in no other language.
     public Optional<Language> usualLanguage() {
-        Optional<StoredTarget> target =
-                journal.entries(Kind.TARGET).only().filter(there -> !there.languages().isEmpty());
-        return journal
-                .history()
-                .newest(Optional.empty(), Optional.empty(), RECENT_SUBMISSIONS)
-                .stream()
-                .filter(run ->
-                        !run.submission().exercise().is(Exercises.OBJECT)
-                                || run.submission().language() != Language.JAVA)
+        Optional<StoredTarget> target = journal.entries(Kind.TARGET)
+                .only()
+                .filter(there -> !there.languages().isEmpty());
+        return journal.history().newest(Optional.empty(), Optional.empty(), RECENT_SUBMISSIONS).stream()
+                .filter(run -> !run.submission().exercise().is(Exercises.OBJECT)
+                        || run.submission().language() != Language.JAVA)
                 .findFirst()
-                .filter(run -> target.filter(there -> there.at().isAfter(run.at())).isEmpty())
+                .filter(run ->
+                        target.filter(there -> there.at().isAfter(run.at())).isEmpty())
                 .map(run -> run.submission().language())
                 .or(() -> target.map(there -> there.languages().first()));
     }

@@ -43,7 +43,10 @@ final class ArrayPicture {
     }
 
     private static Picture picture(List<Cell> cells, List<Pointer> pointers) {
-        int name = pointers.stream().mapToInt(pointer -> pointer.name.length()).max().orElse(0);
+        int name = pointers.stream()
+                .mapToInt(pointer -> pointer.name.length())
+                .max()
+                .orElse(0);
         int width = Cell.width(cells, Math.max(HEIGHT, 7 * name + 4));
         List<Shape> shapes = new ArrayList<>();
         for (int i = 0; i < cells.size(); i++) {
@@ -68,19 +71,14 @@ final class ArrayPicture {
             }
             rows = Math.max(rows, here.size());
         }
-        return new Picture(
-                4 + places * (width + GAP),
-                HEIGHT + 6 + rows * LINE,
-                description(cells, pointers),
-                shapes);
+        return new Picture(4 + places * (width + GAP), HEIGHT + 6 + rows * LINE, description(cells, pointers), shapes);
     }
 
     private static String description(List<Cell> cells, List<Pointer> pointers) {
-        String marked =
-                cells.stream()
-                        .filter(cell -> cell.mark() == Cell.Mark.ON)
-                        .map(Cell::text)
-                        .collect(Collectors.joining(", "));
+        String marked = cells.stream()
+                .filter(cell -> cell.mark() == Cell.Mark.ON)
+                .map(Cell::text)
+                .collect(Collectors.joining(", "));
         return "Array: "
                 + cells.stream().map(Cell::text).collect(Collectors.joining(", "))
                 + (marked.isEmpty() ? "" : ". Marked: " + marked)

@@ -20,11 +20,9 @@ import onsite.design.Shapes.Shape;
 /// A design as boxes and lines.
 ///
 /// @param words the same for people who don't see it
-public record Canvas(
-        String width, String height, List<Component> components, List<Line> lines, String words) {
+public record Canvas(String width, String height, List<Component> components, List<Line> lines, String words) {
     private static final String CLIENTS = " clients";
-    private static final Map<String, String> FREE =
-            Map.of("memory", "in each server", "external", "not ours");
+    private static final Map<String, String> FREE = Map.of("memory", "in each server", "external", "not ours");
     private static final int LETTERS_MAX = 17;
 
     /// Parts and arrows together. The time for a layout grows much faster than their number.
@@ -39,14 +37,7 @@ public record Canvas(
     /// @param state `full` or empty
     /// @param bar the width of the bar that shows how busy it was; empty without a run
     public record Component(
-            String name,
-            String label,
-            String note,
-            String state,
-            String bar,
-            boolean selected,
-            String x,
-            String y) {}
+            String name, String label, String note, String state, String bar, boolean selected, String x, String y) {}
 
     /// @param waits whether the caller waits for the answer
     public record Line(String path, String label, String x, String y, boolean waits) {}
@@ -83,8 +74,7 @@ public record Canvas(
                 }
             }
         }
-        LayeredDrawing drawing =
-                LayeredDrawing.of(nodes, edges, Direction.DOWN, new Spacing(40, 16, 14));
+        LayeredDrawing drawing = LayeredDrawing.of(nodes, edges, Direction.DOWN, new Spacing(40, 16, 14));
         Map<String, Shape> byName = byName(shapes);
         List<Line> lines = new ArrayList<>();
         for (int i = 0; i < arrows.size(); i++) {
@@ -94,28 +84,19 @@ public record Canvas(
                 LayeredDrawing.number(Math.ceil(drawing.width())),
                 LayeredDrawing.number(Math.ceil(drawing.height())),
                 drawing.boxes().stream()
-                        .map(box ->
-                                component(
-                                        box,
-                                        Optional.ofNullable(byName.get(box.id())),
-                                        selected,
-                                        busy))
+                        .map(box -> component(box, Optional.ofNullable(byName.get(box.id())), selected, busy))
                         .toList(),
                 lines,
                 edges.stream()
-                        .map(edge ->
-                                (edge.from().equals(CLIENTS)
-                                                ? "Clients call "
-                                                : Measured.label(edge.from()) + " calls ")
-                                        + Measured.label(edge.to()))
+                        .map(edge -> (edge.from().equals(CLIENTS)
+                                        ? "Clients call "
+                                        : Measured.label(edge.from()) + " calls ")
+                                + Measured.label(edge.to()))
                         .collect(Collectors.joining(", ", "A design: ", ".")));
     }
 
     private static Map<String, Shape> byName(List<Shape> shapes) {
-        return shapes.stream()
-                .collect(
-                        Collectors.toMap(
-                                Shape::name, each -> each, (a, _) -> a, LinkedHashMap::new));
+        return shapes.stream().collect(Collectors.toMap(Shape::name, each -> each, (a, _) -> a, LinkedHashMap::new));
     }
 
     /// The label is where the line arrives, because several lines may leave at the same place.
@@ -129,20 +110,20 @@ public record Canvas(
                 arrow.waits());
     }
 
-    private static Component component(
-            Box box, Optional<Shape> shape, String selected, Map<String, Double> all) {
-        Optional<Double> busy =
-                Optional.ofNullable(all.get(box.id()))
-                        .filter(_ ->
-                                shape.filter(it -> !FREE.containsKey(it.setting("kind")))
-                                        .isPresent());
+    private static Component component(Box box, Optional<Shape> shape, String selected, Map<String, Double> all) {
+        Optional<Double> busy = Optional.ofNullable(all.get(box.id()))
+                .filter(_ -> shape.filter(it -> !FREE.containsKey(it.setting("kind")))
+                        .isPresent());
         boolean isFull = shape.isPresent() && busy.filter(share -> share > 0.97).isPresent();
         return new Component(
                 shape.map(Shape::name).orElse(""),
-                shape.map(it -> Text.cut(Measured.label(it.name()), LETTERS_MAX)).orElse("Clients"),
-                shape.map(it -> busy.map(Canvas::busy).orElseGet(() -> note(it))).orElse(""),
+                shape.map(it -> Text.cut(Measured.label(it.name()), LETTERS_MAX))
+                        .orElse("Clients"),
+                shape.map(it -> busy.map(Canvas::busy).orElseGet(() -> note(it)))
+                        .orElse(""),
                 isFull ? "full" : "",
-                busy.map(share -> LayeredDrawing.number(BAR * Math.min(1, share))).orElse(""),
+                busy.map(share -> LayeredDrawing.number(BAR * Math.min(1, share)))
+                        .orElse(""),
                 shape.isPresent() && box.id().equals(selected),
                 LayeredDrawing.number(box.x()),
                 LayeredDrawing.number(box.y()));
@@ -156,7 +137,6 @@ public record Canvas(
         String noun = shape.setting("machines").isEmpty() ? "server" : "machine";
         String count = shape.setting(noun + "s");
         return FREE.getOrDefault(
-                shape.setting("kind"),
-                count.isEmpty() ? "" : count + " " + noun + (count.equals("1") ? "" : "s"));
+                shape.setting("kind"), count.isEmpty() ? "" : count + " " + noun + (count.equals("1") ? "" : "s"));
     }
 }

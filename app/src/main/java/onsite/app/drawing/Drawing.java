@@ -27,7 +27,8 @@ public record Drawing(List<Step> steps) {
     /// @throws IllegalArgumentException if the text can't be drawn
     public static Optional<Drawing> of(String kind, String text) {
         return switch (kind) {
-            case "array" -> Optional.of(new Drawing(text.lines().map(ArrayPicture::step).toList()));
+            case "array" ->
+                Optional.of(new Drawing(text.lines().map(ArrayPicture::step).toList()));
             case "grid" -> Optional.of(steps(text, GridPicture::of));
             case "tree" -> Optional.of(steps(text, TreePicture::of));
             case "graph" -> Optional.of(steps(text, GraphPicture::of));
@@ -39,12 +40,12 @@ public record Drawing(List<Step> steps) {
     private static Drawing steps(String text, Function<List<String>, Picture> picture) {
         List<Step> steps = new ArrayList<>();
         for (String part : text.strip().split("\n\\s*\n")) {
-            List<String> lines = part.lines().filter(line -> !line.startsWith("|")).toList();
-            List<String> notes =
-                    part.lines()
-                            .filter(line -> line.startsWith("|"))
-                            .map(line -> line.substring(1).strip())
-                            .toList();
+            List<String> lines =
+                    part.lines().filter(line -> !line.startsWith("|")).toList();
+            List<String> notes = part.lines()
+                    .filter(line -> line.startsWith("|"))
+                    .map(line -> line.substring(1).strip())
+                    .toList();
             if (lines.isEmpty()) {
                 throw new IllegalArgumentException("There's nothing to draw above '" + part + "'.");
             }

@@ -18,8 +18,7 @@ final class GraphPicture {
     private static final int ACROSS = 78;
     private static final int DOWN = 74;
     private static final int BEND = 72;
-    private static final Pattern EDGE =
-            Pattern.compile("([^\\s>:-]+)([>-])([^\\s>:-]+)(?::(\\S+))?");
+    private static final Pattern EDGE = Pattern.compile("([^\\s>:-]+)([>-])([^\\s>:-]+)(?::(\\S+))?");
 
     private record Node(Cell cell, double x, double y) {
         Node lower(double by) {
@@ -65,17 +64,10 @@ final class GraphPicture {
     private void addEdge(Cell cell) {
         Matcher edge = EDGE.matcher(cell.text());
         if (!edge.matches() || !nodes.keySet().containsAll(Set.of(edge.group(1), edge.group(3)))) {
-            throw new IllegalArgumentException(
-                    "'" + cell.text() + "' isn't an edge between two nodes of this graph.");
+            throw new IllegalArgumentException("'" + cell.text() + "' isn't an edge between two nodes of this graph.");
         }
         String weight = edge.group(4) == null ? "" : edge.group(4);
-        edges.add(
-                new Edge(
-                        edge.group(1),
-                        edge.group(3),
-                        edge.group(2).equals(">"),
-                        weight,
-                        cell.mark()));
+        edges.add(new Edge(edge.group(1), edge.group(3), edge.group(2).equals(">"), weight, cell.mark()));
     }
 
     private Picture picture() {
@@ -89,18 +81,13 @@ final class GraphPicture {
             shapes.add(new Shape.Circle(node.x, node.y, RADIUS, style));
             shapes.add(new Shape.Word(node.x, node.y, node.cell.text(), style));
             if (!node.cell.note().isEmpty()) {
-                shapes.add(
-                        new Shape.Word(
-                                node.x, node.y + RADIUS + 11, node.cell.note(), "note " + style));
+                shapes.add(new Shape.Word(node.x, node.y + RADIUS + 11, node.cell.note(), "note " + style));
             }
         }
         return new Picture(
                 24 + 2 * RADIUS + (columns - 1) * ACROSS,
                 (int) (4 + 2 * RADIUS + (rows - 1) * DOWN + 16 + 2 * room),
-                "Graph: "
-                        + edges.stream()
-                                .map(GraphPicture::sentence)
-                                .collect(Collectors.joining("; ")),
+                "Graph: " + edges.stream().map(GraphPicture::sentence).collect(Collectors.joining("; ")),
                 shapes);
     }
 
@@ -122,8 +109,7 @@ final class GraphPicture {
         double across = (to.x - from.x) / length;
         double down = (to.y - from.y) / length;
         // To the right of the direction: away from the opposite edge, or around other nodes.
-        boolean paired =
-                edges.stream().anyMatch(e -> e.from.equals(edge.to) && e.to.equals(edge.from));
+        boolean paired = edges.stream().anyMatch(e -> e.from.equals(edge.to) && e.to.equals(edge.from));
         double aside = isBlocked(from, to) ? BEND : paired ? 10 : 0;
         double middleX = (from.x + to.x) / 2 - down * aside;
         double middleY = (from.y + to.y) / 2 + across * aside;
@@ -131,17 +117,13 @@ final class GraphPicture {
         double startY = towards(from.x, from.y, middleX, middleY, false);
         double endX = towards(to.x, to.y, middleX, middleY, true);
         double endY = towards(to.x, to.y, middleX, middleY, false);
-        var path =
-                new StringBuilder("M" + Picture.at(startX, startY))
-                        .append("Q" + Picture.at(middleX, middleY) + " " + Picture.at(endX, endY));
+        var path = new StringBuilder("M" + Picture.at(startX, startY))
+                .append("Q" + Picture.at(middleX, middleY) + " " + Picture.at(endX, endY));
         if (edge.arrow) {
             double angle = Math.atan2(endY - middleY, endX - middleX);
             for (double side : new double[] {-0.5, 0.5}) {
                 path.append("M" + Picture.at(endX, endY) + "L")
-                        .append(
-                                Picture.at(
-                                        endX - 9 * Math.cos(angle + side),
-                                        endY - 9 * Math.sin(angle + side)));
+                        .append(Picture.at(endX - 9 * Math.cos(angle + side), endY - 9 * Math.sin(angle + side)));
             }
         }
         shapes.add(new Shape.Line(path.toString(), edge.mark.style()));
@@ -165,8 +147,7 @@ final class GraphPicture {
                 .filter(node -> !node.equals(from) && !node.equals(to))
                 .anyMatch(node -> {
                     double detour =
-                            Math.hypot(node.x - from.x, node.y - from.y)
-                                    + Math.hypot(to.x - node.x, to.y - node.y);
+                            Math.hypot(node.x - from.x, node.y - from.y) + Math.hypot(to.x - node.x, to.y - node.y);
                     return detour < length + 4;
                 });
     }

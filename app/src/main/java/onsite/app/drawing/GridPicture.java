@@ -19,8 +19,7 @@ final class GridPicture {
         List<Shape> shapes = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {
             if (rows.get(row).size() != columns) {
-                throw new IllegalArgumentException(
-                        "Row '" + lines.get(row) + "' doesn't have " + columns + " values.");
+                throw new IllegalArgumentException("Row '" + lines.get(row) + "' doesn't have " + columns + " values.");
             }
             for (int column = 0; column < columns; column++) {
                 Cell cell = rows.get(row).get(column);
@@ -32,12 +31,11 @@ final class GridPicture {
                     shapes.add(new Shape.Box(x, y, width, HEIGHT, style));
                 }
                 if (!cell.isBlank() && !cell.text().equals(":")) {
-                    shapes.add(
-                            new Shape.Word(
-                                    x + width / 2.0,
-                                    y + HEIGHT / 2.0,
-                                    label ? withoutColon(cell) : cell.text(),
-                                    label ? "note" : style));
+                    shapes.add(new Shape.Word(
+                            x + width / 2.0,
+                            y + HEIGHT / 2.0,
+                            label ? withoutColon(cell) : cell.text(),
+                            label ? "note" : style));
                 }
             }
         }

@@ -31,8 +31,7 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
 
     static {
         // The library learns here how to copy the values of its options.
-        LayoutMetaDataService.getInstance()
-                .registerLayoutMetaDataProviders(new LayeredMetaDataProvider());
+        LayoutMetaDataService.getInstance().registerLayoutMetaDataProviders(new LayeredMetaDataProvider());
     }
 
     public record Node(String id, double width, double height) {}
@@ -67,9 +66,7 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
         private static Point towards(Point bend, Point other) {
             double length = Math.hypot(other.x() - bend.x(), other.y() - bend.y());
             double part = length == 0 ? 0 : Math.min(BEND, length / 2) / length;
-            return new Point(
-                    bend.x() + (other.x() - bend.x()) * part,
-                    bend.y() + (other.y() - bend.y()) * part);
+            return new Point(bend.x() + (other.x() - bend.x()) * part, bend.y() + (other.y() - bend.y()) * part);
         }
 
         private static String at(Point point) {
@@ -102,8 +99,7 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
     }
 
     /// @throws IllegalArgumentException if an edge names no node
-    public static LayeredDrawing of(
-            List<Node> nodes, List<Edge> edges, Direction direction, Spacing spacing) {
+    public static LayeredDrawing of(List<Node> nodes, List<Edge> edges, Direction direction, Spacing spacing) {
         ElkNode graph = ElkGraphUtil.createGraph();
         graph.setProperty(LayeredOptions.DIRECTION, direction.elk);
         graph.setProperty(LayeredOptions.EDGE_ROUTING, EdgeRouting.ORTHOGONAL);
@@ -122,9 +118,7 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
         }
         List<ElkEdge> drawn = new ArrayList<>();
         for (Edge edge : edges) {
-            drawn.add(
-                    ElkGraphUtil.createSimpleEdge(
-                            named(placed, edge.from), named(placed, edge.to)));
+            drawn.add(ElkGraphUtil.createSimpleEdge(named(placed, edge.from), named(placed, edge.to)));
         }
         new LayeredLayoutProvider().layout(graph, new NullElkProgressMonitor());
         List<Line> lines = new ArrayList<>();
@@ -164,8 +158,6 @@ public record LayeredDrawing(double width, double height, List<Box> boxes, List<
 
     /// As SVG wants it, without needless digits.
     public static String number(double value) {
-        return value == Math.rint(value)
-                ? String.valueOf((long) value)
-                : String.format(Locale.ROOT, "%.1f", value);
+        return value == Math.rint(value) ? String.valueOf((long) value) : String.format(Locale.ROOT, "%.1f", value);
     }
 }

@@ -10,8 +10,7 @@ public record Picture(int width, int height, String description, List<Shape> sha
 
     /// The classes are defined in `onsite.css`: `on` for marked and `off` for faded shapes.
     public sealed interface Shape {
-        record Box(double x, double y, double width, double height, String style)
-                implements Shape {}
+        record Box(double x, double y, double width, double height, String style) implements Shape {}
 
         record Circle(double x, double y, double radius, String style) implements Shape {}
 

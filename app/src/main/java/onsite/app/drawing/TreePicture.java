@@ -67,8 +67,7 @@ final class TreePicture {
         return root;
     }
 
-    private void placeChild(
-            Node parent, int side, int depth, List<Place> below, List<String> names) {
+    private void placeChild(Node parent, int side, int depth, List<Place> below, List<String> names) {
         if (side < parent.children.size() && !parent.children.get(side).isMissing()) {
             Node child = parent.children.get(side);
             names.add((side == 0 ? "left " : "right ") + child.cell.text());
@@ -85,10 +84,7 @@ final class TreePicture {
         var here = new Place(2 + RADIUS + placed++ * ACROSS, 2 + RADIUS + depth * DOWN);
         placeChild(node, 1, depth, below, names);
         for (Place child : below) {
-            lines.add(
-                    new Shape.Line(
-                            "M" + Picture.at(here.x, here.y) + "L" + Picture.at(child.x, child.y),
-                            ""));
+            lines.add(new Shape.Line("M" + Picture.at(here.x, here.y) + "L" + Picture.at(child.x, child.y), ""));
         }
         String style = node.cell.mark().style();
         nodes.add(new Shape.Circle(here.x, here.y, RADIUS, style));

@@ -25,8 +25,7 @@ import onsite.exercise.Language;
 ///
 /// @param stages how many it has
 /// @param since only what was submitted after this moment counts
-public record Attempt(
-        Journal journal, ExerciseId exercise, int stages, Instant since, Instant now) {
+public record Attempt(Journal journal, ExerciseId exercise, int stages, Instant since, Instant now) {
     /// The last text of an editor may arrive after its submission.
     private static final Duration LATE = Duration.ofMinutes(1);
 
@@ -91,13 +90,10 @@ public record Attempt(
 
     public List<Part> parts() {
         return numbers()
-                .mapToObj(stage ->
-                        new Part(
-                                stage,
-                                passed(stage).isPresent(),
-                                isOpen(stage)
-                                        ? Exercises.address(exercise) + "?stage=" + stage
-                                        : ""))
+                .mapToObj(stage -> new Part(
+                        stage,
+                        passed(stage).isPresent(),
+                        isOpen(stage) ? Exercises.address(exercise) + "?stage=" + stage : ""))
                 .toList();
     }
 
@@ -123,13 +119,7 @@ public record Attempt(
         Optional<Draft> draft = journal.drafts().find(editor);
         if (draft.isPresent() && isOld(draft.get())) {
             journal.drafts()
-                    .save(
-                            editor,
-                            Text.of(starter),
-                            Origin.UNKNOWN,
-                            draft.get().version(),
-                            List.of(),
-                            now);
+                    .save(editor, Text.of(starter), Origin.UNKNOWN, draft.get().version(), List.of(), now);
             draft = journal.drafts().find(editor);
         }
         return EditorCode.of(language, true, starter, draft);

@@ -20,24 +20,18 @@ public record Changes(List<File> files) {
 
     /// @param before text by the name of its file, like `after`
     public static Changes between(Map<String, String> before, Map<String, String> after) {
-        return new Changes(
-                Stream.concat(before.keySet().stream(), after.keySet().stream())
-                        .distinct()
-                        .sorted()
-                        .map(name ->
-                                new File(
-                                        name,
-                                        CodeDiff.between(
-                                                before.getOrDefault(name, ""),
-                                                after.getOrDefault(name, ""))))
-                        .filter(file -> !file.diff().rows().isEmpty())
-                        .toList());
+        return new Changes(Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(name ->
+                        new File(name, CodeDiff.between(before.getOrDefault(name, ""), after.getOrDefault(name, ""))))
+                .filter(file -> !file.diff().rows().isEmpty())
+                .toList());
     }
 
     /// What the candidate has changed in the starting code. It follows what they type.
     public static EditorView.Tab tab(House house, EditorCode code) {
         Changes changes = between(EditorCode.files(code.starter()), EditorCode.files(code.text()));
-        return new EditorView.Tab(
-                "changes", "Changes", house.templates().part("editor/changes", changes), true);
+        return new EditorView.Tab("changes", "Changes", house.templates().part("editor/changes", changes), true);
     }
 }

@@ -39,31 +39,24 @@ public record EditorPage(
                 .ifPresent(language -> house.submissions().prepare(editor.id(), language));
         var named = new HistoryView.Named(editor.address(), exercise.name());
         Optional<StoredSubmission> last = visit.journal().history().lastRun(editor.id());
-        Instant midnight =
-                house.now()
-                        .atZone(visit.practice().zone())
-                        .truncatedTo(ChronoUnit.DAYS)
-                        .toInstant();
-        var page =
-                new EditorPage(
-                        editor,
-                        exercise,
-                        last,
-                        last.filter(run -> run.at().isBefore(midnight)).isPresent(),
-                        visit
-                                .journal()
-                                .history()
-                                .newest(Optional.of(editor.id()), Optional.empty(), HISTORY)
-                                .stream()
-                                .map(stored -> HistoryView.Row.of(stored, named, visit.results()))
-                                .toList());
+        Instant midnight = house.now()
+                .atZone(visit.practice().zone())
+                .truncatedTo(ChronoUnit.DAYS)
+                .toInstant();
+        var page = new EditorPage(
+                editor,
+                exercise,
+                last,
+                last.filter(run -> run.at().isBefore(midnight)).isPresent(),
+                visit.journal().history().newest(Optional.of(editor.id()), Optional.empty(), HISTORY).stream()
+                        .map(stored -> HistoryView.Row.of(stored, named, visit.results()))
+                        .toList());
         house.show(context, "editor/editor", exercise.name(), Chrome.Section.PRACTICE, page);
     }
 
     /// The requested language, or the last one used for this exercise, or the candidate's usual
     /// one.
-    public static Optional<Language> language(
-            Visit visit, Context context, Optional<StoredSubmission> last) {
+    public static Optional<Language> language(Visit visit, Context context, Optional<StoredSubmission> last) {
         return Optional.ofNullable(context.queryParam("language"))
                 .flatMap(Language::of)
                 .or(() -> last.map(run -> run.submission().language()))
@@ -77,20 +70,18 @@ public record EditorPage(
 
     /// What `workbench.js` needs, as JSON that's safe inside a script element.
     public Html json() {
-        ObjectNode json =
-                Json.object()
-                        .put("id", editor.id().shortText())
-                        .put("address", editor.address())
-                        .put("language", editor.code().language())
-                        .put("submittedBeforeToday", beforeToday)
-                        .put("counted", editor.result().counted());
+        ObjectNode json = Json.object()
+                .put("id", editor.id().shortText())
+                .put("address", editor.address())
+                .put("language", editor.code().language())
+                .put("submittedBeforeToday", beforeToday)
+                .put("counted", editor.result().counted());
         last.ifPresent(run -> run.submission().files().forEach(json.putObject("submitted")::put));
         switch (editor.code().files()) {
             case EditorView.Files.One one -> one.names().forEach(json.putObject("names")::put);
-            case EditorView.Files.Several several ->
-                    several.reserved().forEach(json.putArray("reserved")::add);
+            case EditorView.Files.Several several -> several.reserved().forEach(json.putArray("reserved")::add);
             case EditorView.Files.Project(String first, String tests) ->
-                    json.put("first", first).put("tests", tests).putArray("reserved");
+                json.put("first", first).put("tests", tests).putArray("reserved");
         }
         return EditorCode.script(json, editor.code().languages());
     }

@@ -43,12 +43,7 @@ public record EditorView(
     /// @param language that the editor opens with
     /// @param samples whether people can run the examples without submitting
     /// @param controls beside Run and Submit
-    public record Code(
-            List<EditorCode> languages,
-            String language,
-            Files files,
-            boolean samples,
-            Html controls) {
+    public record Code(List<EditorCode> languages, String language, Files files, boolean samples, Html controls) {
         public Code {
             languages = List.copyOf(languages);
         }
@@ -87,8 +82,8 @@ public record EditorView(
         }
 
         private static Html html(House house, Visit visit, StoredSubmission run) {
-            var view =
-                    visit.results().view(run, house.catalog().problem(run.submission().exercise()));
+            var view = visit.results()
+                    .view(run, house.catalog().problem(run.submission().exercise()));
             return new Html(house.templates().text("submissions/result", Map.of("result", view)));
         }
     }

@@ -48,29 +48,25 @@ public record SubmissionView(
 
     /// @param editor the address of the editor that the code was written in
     /// @param result the same one that the editor shows
-    public static void show(
-            House house, Context context, StoredSubmission stored, String editor, Html result) {
+    public static void show(House house, Context context, StoredSubmission stored, String editor, Html result) {
         Visit visit = house.visit(context);
         ExerciseId id = stored.submission().exercise();
         Optional<StoredSubmission> previous =
                 stored.counts() ? visit.journal().history().previous(stored) : Optional.empty();
-        var view =
-                new SubmissionView(
-                        stored.id().text(),
-                        new HistoryView.Named(editor, visit.practice().exercises().name(id)),
-                        Optional.of(id)
-                                .filter(house.submissions()::judges)
-                                .map(HistoryView::address),
-                        stored.counts(),
-                        stored.submission().language(),
-                        visit.results().moment(stored),
-                        result,
-                        stored.submission().files().entrySet().stream()
-                                .map(file -> new File(file.getKey(), file.getValue()))
-                                .toList(),
-                        previous.map(before -> CodeDiff.between(source(before), source(stored))),
-                        previous.map(before -> before.id().text()).orElse(""),
-                        RatedView.of(stored, visit.practice()));
+        var view = new SubmissionView(
+                stored.id().text(),
+                new HistoryView.Named(editor, visit.practice().exercises().name(id)),
+                Optional.of(id).filter(house.submissions()::judges).map(HistoryView::address),
+                stored.counts(),
+                stored.submission().language(),
+                visit.results().moment(stored),
+                result,
+                stored.submission().files().entrySet().stream()
+                        .map(file -> new File(file.getKey(), file.getValue()))
+                        .toList(),
+                previous.map(before -> CodeDiff.between(source(before), source(stored))),
+                previous.map(before -> before.id().text()).orElse(""),
+                RatedView.of(stored, visit.practice()));
         house.show(context, "editor/submission", view.title(), Chrome.Section.PROGRESS, view);
     }
 
@@ -85,11 +81,6 @@ public record SubmissionView(
     /// The address that puts this code into the editor.
     public String load() {
         String editor = exercise.address();
-        return editor
-                + (editor.contains("?") ? "&" : "?")
-                + "language="
-                + language.id()
-                + "&load="
-                + id;
+        return editor + (editor.contains("?") ? "&" : "?") + "language=" + language.id() + "&load=" + id;
     }
 }

@@ -53,15 +53,11 @@ public final class ApproachPages implements Routes {
     }
 
     private void handout(Context context) {
-        Handout handout =
-                handouts().stream()
-                        .filter(each -> each.id().equals(context.pathParam("id")))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        404,
-                                        "No such page",
-                                        "The page 'When to use which' lists all handouts."));
+        Handout handout = handouts().stream()
+                .filter(each -> each.id().equals(context.pathParam("id")))
+                .findFirst()
+                .orElseThrow(
+                        () -> new Refusal(404, "No such page", "The page 'When to use which' lists all handouts."));
         house.show(context, "guide/handout", handout.title(), Chrome.Section.PRACTICE, handout);
     }
 
@@ -70,37 +66,31 @@ public final class ApproachPages implements Routes {
         for (Category category : Listing.CATEGORIES) {
             List<Problem> problems = with(p -> p.category() == category);
             if (!problems.isEmpty()) {
-                rows.add(
-                        new ApproachesView.Row(
-                                category.label(),
-                                PATH + "/category/" + category.id(),
-                                problems.size(),
-                                problems.stream()
-                                        .flatMap(p -> table(p).stream())
-                                        .mapToInt(ApproachTable::approaches)
-                                        .sum()));
+                rows.add(new ApproachesView.Row(
+                        category.label(),
+                        PATH + "/category/" + category.id(),
+                        problems.size(),
+                        problems.stream()
+                                .flatMap(p -> table(p).stream())
+                                .mapToInt(ApproachTable::approaches)
+                                .sum()));
             }
         }
-        List<ApproachesView.Topic> topics =
-                with(p -> true).stream()
-                        .flatMap(problem -> problem.topics().stream())
-                        .distinct()
-                        .sorted()
-                        .map(topic -> new ApproachesView.Topic(topic, PATH + "/topic/" + topic))
-                        .toList();
+        List<ApproachesView.Topic> topics = with(p -> true).stream()
+                .flatMap(problem -> problem.topics().stream())
+                .distinct()
+                .sorted()
+                .map(topic -> new ApproachesView.Topic(topic, PATH + "/topic/" + topic))
+                .toList();
         var index = new ApproachesView.Index(rows, topics, handouts());
-        house.show(
-                context, "guide/approaches", "When to use which", Chrome.Section.PRACTICE, index);
+        house.show(context, "guide/approaches", "When to use which", Chrome.Section.PRACTICE, index);
     }
 
     private void category(Context context) {
         Visit visit = house.visit(context);
-        Category category =
-                Category.of(context.pathParam("category"))
-                        .orElseThrow(() ->
-                                missing(
-                                        "category",
-                                        Stream.of(Category.values()).map(Category::id)));
+        Category category = Category.of(context.pathParam("category"))
+                .orElseThrow(
+                        () -> missing("category", Stream.of(Category.values()).map(Category::id)));
         show(
                 visit,
                 context,
@@ -133,24 +123,14 @@ public final class ApproachPages implements Routes {
                         : "Choose one of " + list + ".");
     }
 
-    private void show(
-            Visit visit, Context context, String about, String listed, Predicate<Problem> chosen) {
+    private void show(Visit visit, Context context, String about, String listed, Predicate<Problem> chosen) {
         Opened opened = opened(visit);
-        List<ApproachesView.Entry> entries =
-                with(chosen).stream()
-                        .sorted(
-                                Comparator.comparing(Problem::difficulty)
-                                        .thenComparing(Problem::name))
-                        .flatMap(problem ->
-                                table(problem).stream().map(table -> entry(problem, table, opened)))
-                        .toList();
+        List<ApproachesView.Entry> entries = with(chosen).stream()
+                .sorted(Comparator.comparing(Problem::difficulty).thenComparing(Problem::name))
+                .flatMap(problem -> table(problem).stream().map(table -> entry(problem, table, opened)))
+                .toList();
         var view = new ApproachesView(about, listed, entries);
-        house.show(
-                context,
-                "guide/approaches-of",
-                "When to use which: " + about,
-                Chrome.Section.PRACTICE,
-                view);
+        house.show(context, "guide/approaches-of", "When to use which: " + about, Chrome.Section.PRACTICE, view);
     }
 
     private static ApproachesView.Entry entry(Problem problem, ApproachTable table, Opened opened) {

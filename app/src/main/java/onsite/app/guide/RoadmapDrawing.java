@@ -31,30 +31,24 @@ final class RoadmapDrawing {
     }
 
     static RoadmapDrawing of(Roadmap roadmap) {
-        List<Node> nodes =
-                roadmap.topics().stream()
-                        .map(topic -> new Node(topic.id(), WIDTH, HEIGHT))
-                        .toList();
-        List<Edge> edges =
-                roadmap.topics().stream()
-                        .flatMap(topic ->
-                                topic.prerequisites().stream().map(id -> new Edge(id, topic.id())))
-                        .toList();
-        return new RoadmapDrawing(
-                LayeredDrawing.of(nodes, edges, Direction.RIGHT, new Spacing(46, 12, 9)));
+        List<Node> nodes = roadmap.topics().stream()
+                .map(topic -> new Node(topic.id(), WIDTH, HEIGHT))
+                .toList();
+        List<Edge> edges = roadmap.topics().stream()
+                .flatMap(topic -> topic.prerequisites().stream().map(id -> new Edge(id, topic.id())))
+                .toList();
+        return new RoadmapDrawing(LayeredDrawing.of(nodes, edges, Direction.RIGHT, new Spacing(46, 12, 9)));
     }
 
     /// @param topics those of the roadmap that was laid out
     RoadmapView.Drawn with(List<RoadmapView.Topic> topics) {
-        Map<String, RoadmapView.Topic> byId =
-                topics.stream().collect(Collectors.toMap(RoadmapView.Topic::id, t -> t));
+        Map<String, RoadmapView.Topic> byId = topics.stream().collect(Collectors.toMap(RoadmapView.Topic::id, t -> t));
         return new RoadmapView.Drawn(
                 LayeredDrawing.number(Math.ceil(layout.width())),
                 LayeredDrawing.number(Math.ceil(layout.height())),
                 layout.boxes().stream()
                         .flatMap(box ->
-                                Optional.ofNullable(byId.get(box.id())).stream()
-                                        .map(topic -> node(box, topic)))
+                                Optional.ofNullable(byId.get(box.id())).stream().map(topic -> node(box, topic)))
                         .toList(),
                 layout.lines().stream().map(LayeredDrawing.Line::path).toList());
     }

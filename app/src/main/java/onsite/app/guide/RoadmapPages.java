@@ -38,17 +38,16 @@ public final class RoadmapPages implements Routes {
         List<RoadmapView.Topic> topics =
                 roadmap.map(map -> RoadmapView.topics(map, progress)).orElse(List.of());
         Optional<NextStep> next = visit.next().among(List.of(ExerciseId.PROBLEM));
-        var view =
-                new RoadmapView(
-                        house.catalog().guideDiagnostics().stream()
-                                .anyMatch(d -> d.file().equals(Path.of(GuideFiles.ROADMAP))),
-                        topics,
-                        roadmap.map(map -> drawing(map).with(topics)),
-                        ProblemBars.of(house.catalog(), progress),
-                        next,
-                        next.flatMap(NextStep::exercise)
-                                .flatMap(id -> roadmap.flatMap(map -> topic(map, id)))
-                                .orElse(""));
+        var view = new RoadmapView(
+                house.catalog().guideDiagnostics().stream()
+                        .anyMatch(d -> d.file().equals(Path.of(GuideFiles.ROADMAP))),
+                topics,
+                roadmap.map(map -> drawing(map).with(topics)),
+                ProblemBars.of(house.catalog(), progress),
+                next,
+                next.flatMap(NextStep::exercise)
+                        .flatMap(id -> roadmap.flatMap(map -> topic(map, id)))
+                        .orElse(""));
         house.show(context, "guide/roadmap", "Topics", Chrome.Section.PROGRESS, view);
     }
 

@@ -56,10 +56,7 @@ public record RoadmapView(
 
         /// For the inside of a drawing, where style sheets give no size.
         public Html drawn() {
-            return new Html(
-                    Icons.of(icon)
-                            .text()
-                            .replaceFirst("<svg ", "<svg width=\"14\" height=\"14\" "));
+            return new Html(Icons.of(icon).text().replaceFirst("<svg ", "<svg width=\"14\" height=\"14\" "));
         }
     }
 
@@ -79,9 +76,7 @@ public record RoadmapView(
 
         /// Such as `3 of 8`, or `8 problems` if none is solved.
         public String tally() {
-            return solved == 0
-                    ? Words.count(total, "problem", "problems")
-                    : solved + " of " + total;
+            return solved == 0 ? Words.count(total, "problem", "problems") : solved + " of " + total;
         }
 
         /// What a link to it says.
@@ -109,14 +104,7 @@ public record RoadmapView(
     /// @param bar how long the whole bar is
     /// @param filled how much of it is solved
     public record Node(
-            Topic topic,
-            String x,
-            String y,
-            String width,
-            String height,
-            List<Word> words,
-            String bar,
-            String filled) {
+            Topic topic, String x, String y, String width, String height, List<Word> words, String bar, String filled) {
         public Node {
             words = List.copyOf(words);
         }
@@ -160,33 +148,29 @@ public record RoadmapView(
         List<Topic> topics = new ArrayList<>();
         for (Roadmap.Topic topic : roadmap.topics()) {
             int solved = progress.solved(topic.problems());
-            topics.add(
-                    new Topic(
-                            topic.id(),
-                            topic.name(),
-                            topic.sentence(),
-                            importance(topic),
-                            topic.prerequisites().stream()
-                                    .map(id ->
-                                            roadmap.topic(id).map(Roadmap.Topic::name).orElse(id))
-                                    .collect(Collectors.joining(", ")),
-                            ProblemQuery.PATH + "?roadmap=" + topic.id(),
-                            solved,
-                            topic.problems().size(),
-                            standing(topic, solved, roadmap, progress)));
+            topics.add(new Topic(
+                    topic.id(),
+                    topic.name(),
+                    topic.sentence(),
+                    importance(topic),
+                    topic.prerequisites().stream()
+                            .map(id ->
+                                    roadmap.topic(id).map(Roadmap.Topic::name).orElse(id))
+                            .collect(Collectors.joining(", ")),
+                    ProblemQuery.PATH + "?roadmap=" + topic.id(),
+                    solved,
+                    topic.problems().size(),
+                    standing(topic, solved, roadmap, progress)));
         }
         return topics;
     }
 
     private static String importance(Roadmap.Topic topic) {
-        String words =
-                Stream.concat(
-                                topic.priority().map(RoadmapView::words).stream(),
-                                topic.asked().map(RoadmapView::words).stream())
-                        .collect(Collectors.joining(", "));
-        return words.isEmpty()
-                ? ""
-                : Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
+        String words = Stream.concat(
+                        topic.priority().map(RoadmapView::words).stream(),
+                        topic.asked().map(RoadmapView::words).stream())
+                .collect(Collectors.joining(", "));
+        return words.isEmpty() ? "" : Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
     }
 
     private static String words(Roadmap.Priority priority) {
@@ -206,17 +190,14 @@ public record RoadmapView(
         };
     }
 
-    private static Standing standing(
-            Roadmap.Topic topic, int solved, Roadmap roadmap, Progress progress) {
+    private static Standing standing(Roadmap.Topic topic, int solved, Roadmap roadmap, Progress progress) {
         if (solved > 0) {
             return solved == topic.problems().size() ? Standing.DONE : Standing.BEGUN;
         }
-        boolean ready =
-                topic.prerequisites().stream()
-                        .allMatch(id ->
-                                roadmap.topic(id)
-                                        .map(before -> progress.solved(before.problems()) > 0)
-                                        .orElse(true));
+        boolean ready = topic.prerequisites().stream()
+                .allMatch(id -> roadmap.topic(id)
+                        .map(before -> progress.solved(before.problems()) > 0)
+                        .orElse(true));
         return ready ? Standing.READY : Standing.LATER;
     }
 }

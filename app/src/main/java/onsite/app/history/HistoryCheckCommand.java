@@ -47,10 +47,7 @@ public final class HistoryCheckCommand implements Callable<Integer> {
             description = "register, cas-register, kv, queue, set or counter")
     private String model = "";
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "N",
-            description = "give up after this time (default: 60)")
+    @Option(names = "--seconds", paramLabel = "N", description = "give up after this time (default: 60)")
     private int seconds = 60;
 
     @Option(names = "--json", description = "print one JSON object")
@@ -83,18 +80,11 @@ public final class HistoryCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Model<?> chosen =
-                Optional.ofNullable(Model.byName().get(model))
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        "There is no model %s. Use one of: %s."
-                                                .formatted(
-                                                        model,
-                                                        String.join(
-                                                                ", ",
-                                                                new TreeSet<>(
-                                                                        Model.byName()
-                                                                                .keySet())))));
+        Model<?> chosen = Optional.ofNullable(Model.byName().get(model))
+                .orElseThrow(() -> new BadInput("There is no model %s. Use one of: %s."
+                        .formatted(
+                                model,
+                                String.join(", ", new TreeSet<>(Model.byName().keySet())))));
         if (seconds < 1) {
             throw new BadInput("--seconds must be at least 1.");
         }
@@ -104,7 +94,9 @@ public final class HistoryCheckCommand implements Callable<Integer> {
         Result result = Linearizability.check(content.history(), chosen, budget);
         if (json) {
             terminal.out()
-                    .println(new ObjectMapper().valueToTree(report(result, content)).toString());
+                    .println(new ObjectMapper()
+                            .valueToTree(report(result, content))
+                            .toString());
         } else {
             print(result, chosen, content);
         }
@@ -121,13 +113,13 @@ public final class HistoryCheckCommand implements Callable<Integer> {
             case Result.Linearizable _ -> new Report("linearizable", operations, null, null);
             case Result.Undecided _ -> new Report("undecided", operations, null, null);
             case Result.Violation violation ->
-                    new Report(
-                            "violation",
-                            operations,
-                            violation.reason(),
-                            violation.proof().stream()
-                                    .map(each -> report(each, content.lines()))
-                                    .toList());
+                new Report(
+                        "violation",
+                        operations,
+                        violation.reason(),
+                        violation.proof().stream()
+                                .map(each -> report(each, content.lines()))
+                                .toList());
         };
     }
 
@@ -146,25 +138,22 @@ public final class HistoryCheckCommand implements Callable<Integer> {
         int operations = content.history().operations().size();
         switch (result) {
             case Result.Linearizable _ ->
-                    terminal.out()
-                            .println(
-                                    terminal.paint().good("Linearizable")
-                                            + ": an order of all "
-                                            + operations
-                                            + " operations explains every result.");
+                terminal.out()
+                        .println(terminal.paint().good("Linearizable")
+                                + ": an order of all "
+                                + operations
+                                + " operations explains every result.");
             case Result.Undecided _ -> {
                 terminal.out()
-                        .println(
-                                terminal.paint().warning("Undecided")
-                                        + ": there are too many possible orders to try them all.");
+                        .println(terminal.paint().warning("Undecided")
+                                + ": there are too many possible orders to try them all.");
                 terminal.out().println("Record a shorter history, or use fewer clients.");
             }
             case Result.Violation violation -> {
                 terminal.out().println(terminal.paint().bad("Not linearizable"));
                 Text.wrapped(violation.reason(), Terminal.WIDTH).forEach(terminal.out()::println);
                 terminal.out().println();
-                OperationChart.of(chosen, content.lines(), violation.proof())
-                        .forEach(terminal.out()::println);
+                OperationChart.of(chosen, content.lines(), violation.proof()).forEach(terminal.out()::println);
             }
         }
     }

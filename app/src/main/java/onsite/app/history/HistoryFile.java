@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads a history. docs/histories/README.md describes the format.
 final class HistoryFile {
     private static final SizeLimit SIZE = new SizeLimit(100, "a history", "Record a shorter run.");
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final Path file;
     private final Model<?> model;
@@ -61,7 +60,12 @@ final class HistoryFile {
     private static List<String> text(Path file) {
         try {
             var bytes = ByteBuffer.wrap(InputFile.read(file, SIZE));
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString().lines().toList();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(bytes)
+                    .toString()
+                    .lines()
+                    .toList();
         } catch (CharacterCodingException e) {
             throw new BadInput(file + " isn't a text file in UTF-8.", e);
         }
@@ -118,38 +122,31 @@ final class HistoryFile {
         }
         Operation last = open.get(process);
         if (last != null) {
-            throw mistake(
-                    "Process %d can't start another operation before its %s from line %d has ended"
-                            .formatted(process, last.function(), lines.get(last.call())));
+            throw mistake("Process %d can't start another operation before its %s from line %d has ended"
+                    .formatted(process, last.function(), lines.get(last.call())));
         }
-        Operation started =
-                recorder.invoke(process, function, key(event), value(event.path("value")));
+        Operation started = recorder.invoke(process, function, key(event), value(event.path("value")));
         model.mistake(started).ifPresent(this::refuse);
         open.put(process, started);
     }
 
     private void end(int process, String type, JsonNode event) {
         if (!List.of("ok", "fail", "info").contains(type)) {
-            throw mistake(
-                    "\"type\" must be invoke, ok, fail or info"
-                            + (type.isEmpty() ? "" : ", not " + type));
+            throw mistake("\"type\" must be invoke, ok, fail or info" + (type.isEmpty() ? "" : ", not " + type));
         }
         Operation started = open.remove(process);
         if (started == null) {
-            throw mistake(
-                    "Process " + process + " hasn't started an operation that could end here");
+            throw mistake("Process " + process + " hasn't started an operation that could end here");
         }
         String function = event.path("f").asText(started.function());
         if (!function.equals(started.function())
                 || (event.hasNonNull("key") && !key(event).equals(started.key()))) {
-            throw mistake(
-                    "Process %d started another operation in line %d: %s"
-                            .formatted(process, lines.get(started.call()), started.function()));
+            throw mistake("Process %d started another operation in line %d: %s"
+                    .formatted(process, lines.get(started.call()), started.function()));
         }
         switch (type) {
             case "ok" ->
-                    model.mistake(recorder.ok(process, value(event.path("value"))))
-                            .ifPresent(this::refuse);
+                model.mistake(recorder.ok(process, value(event.path("value")))).ifPresent(this::refuse);
             case "fail" -> recorder.fail(process);
             default -> recorder.info(process);
         }

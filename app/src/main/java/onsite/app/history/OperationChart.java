@@ -73,10 +73,7 @@ final class OperationChart {
                 String.valueOf(operation.process()),
                 name(operation),
                 String.valueOf(lines.get(operation.call())),
-                " ".repeat(from)
-                        + "├"
-                        + "─".repeat(to - from - 1)
-                        + (operation.finished() ? "┤" : "…"));
+                " ".repeat(from) + "├" + "─".repeat(to - from - 1) + (operation.finished() ? "┤" : "…"));
     }
 
     private int column(int moment) {

@@ -30,10 +30,8 @@ public final class Capacities implements Feature {
 
     @Override
     public Shelf shelf(Content content, Journal journal) {
-        List<Exercise> exercises =
-                Files.isDirectory(content.root().resolve(Drills.FOLDER)) ? ALL : List.of();
-        return new Shelf(KIND, "Capacity", () -> exercises)
-                .listed(Listing.INCIDENTS.inChapter("Capacity"));
+        List<Exercise> exercises = Files.isDirectory(content.root().resolve(Drills.FOLDER)) ? ALL : List.of();
+        return new Shelf(KIND, "Capacity", () -> exercises).listed(Listing.INCIDENTS.inChapter("Capacity"));
     }
 
     /// No interview has a round with a running shop.

@@ -43,31 +43,21 @@ public final class CapacityPages implements Routes {
         routes.get(PATH, this::start);
         routes.post(PATH, this::begin);
         routes.get(ATTEMPT, this::show);
-        during(
-                routes,
-                "measure",
-                (view, running, context) -> {
-                    Study.Field knob =
-                            view.study()
-                                    .knob()
-                                    .orElseThrow(() ->
-                                            OnCall.refusal(
-                                                    "Predict first. Onsite measures afterward."));
-                    measure(
-                            running,
-                            List.of(view.study().trial(number(context, knob))),
-                            () -> running.add(Entry.Type.DONE, Map.of()));
-                });
+        during(routes, "measure", (view, running, context) -> {
+            Study.Field knob =
+                    view.study().knob().orElseThrow(() -> OnCall.refusal("Predict first. Onsite measures afterward."));
+            measure(
+                    running,
+                    List.of(view.study().trial(number(context, knob))),
+                    () -> running.add(Entry.Type.DONE, Map.of()));
+        });
         during(routes, "answer", this::answer);
-        routes.post(
-                ATTEMPT + "/end",
-                context -> {
-                    Visit visit = house.visit(context);
-                    Logbook.Attempt attempt = attempt(visit, context);
-                    shops.of(visit.person(), attempt)
-                            .ifPresent(running -> running.end(Entry.Ending.STOPPED, ""));
-                    context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
-                });
+        routes.post(ATTEMPT + "/end", context -> {
+            Visit visit = house.visit(context);
+            Logbook.Attempt attempt = attempt(visit, context);
+            shops.of(visit.person(), attempt).ifPresent(running -> running.end(Entry.Ending.STOPPED, ""));
+            context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
+        });
     }
 
     private interface Step {
@@ -75,35 +65,24 @@ public final class CapacityPages implements Routes {
     }
 
     private void during(RoutesConfig routes, String name, Step step) {
-        routes.post(
-                ATTEMPT + "/" + name,
-                context -> {
-                    Visit visit = house.visit(context);
-                    Logbook.Attempt attempt = attempt(visit, context);
-                    shops.of(visit.person(), attempt)
-                            .ifPresent(running -> {
-                                synchronized (running) {
-                                    var view =
-                                            new CapacityView(
-                                                    study(visit, context),
-                                                    attempt.address(),
-                                                    running.entries());
-                                    if (view.isBusy()) {
-                                        throw new Refusal(
-                                                409,
-                                                "One at a time",
-                                                "Wait until this run is done.");
-                                    }
-                                    step.take(view, running, context);
-                                }
-                            });
-                    context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
-                });
+        routes.post(ATTEMPT + "/" + name, context -> {
+            Visit visit = house.visit(context);
+            Logbook.Attempt attempt = attempt(visit, context);
+            shops.of(visit.person(), attempt).ifPresent(running -> {
+                synchronized (running) {
+                    var view = new CapacityView(study(visit, context), attempt.address(), running.entries());
+                    if (view.isBusy()) {
+                        throw new Refusal(409, "One at a time", "Wait until this run is done.");
+                    }
+                    step.take(view, running, context);
+                }
+            });
+            context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
+        });
     }
 
     private static Study study(Visit visit, Context context) {
-        Exercise exercise =
-                visit.practice().exercises().named(Capacities.KIND, context.pathParam("slug"));
+        Exercise exercise = visit.practice().exercises().named(Capacities.KIND, context.pathParam("slug"));
         return Identified.of(Study.class, exercise.id().slug().text()).orElseThrow();
     }
 
@@ -114,9 +93,7 @@ public final class CapacityPages implements Routes {
     private Logbook.Attempt attempt(Visit visit, Context context) {
         ExerciseId id = Capacities.exercise(study(visit, context)).id();
         return shops.settled(
-                visit.person(),
-                logbook(visit),
-                () -> logbook(visit).find(id, context.pathParam("id")));
+                visit.person(), logbook(visit), () -> logbook(visit).find(id, context.pathParam("id")));
     }
 
     private void start(Context context) {
@@ -135,21 +112,14 @@ public final class CapacityPages implements Routes {
         Study study = study(visit, context);
         ExerciseId id = Capacities.exercise(study).id();
         Logbook logbook = logbook(visit);
-        RunningShop running =
-                shops.of(visit.person())
-                        .filter(shop -> shop.attempt().exercise().equals(id.text()))
-                        .orElseGet(() ->
-                                shops.start(
-                                        visit.person(),
-                                        logbook,
-                                        () ->
-                                                logbook.begin(
-                                                        SubmissionId.next(
-                                                                house.now(), house.random()),
-                                                        id,
-                                                        Map.of()),
-                                        (all, folder) -> all.start(study.scenario(), folder),
-                                        _ -> {}));
+        RunningShop running = shops.of(visit.person())
+                .filter(shop -> shop.attempt().exercise().equals(id.text()))
+                .orElseGet(() -> shops.start(
+                        visit.person(),
+                        logbook,
+                        () -> logbook.begin(SubmissionId.next(house.now(), house.random()), id, Map.of()),
+                        (all, folder) -> all.start(study.scenario(), folder),
+                        _ -> {}));
         context.redirect(running.attempt().address(), HttpStatus.SEE_OTHER);
     }
 
@@ -158,8 +128,7 @@ public final class CapacityPages implements Routes {
         Study study = study(visit, context);
         ExerciseId id = Capacities.exercise(study).id();
         Logbook.Attempt attempt = attempt(visit, context);
-        shops.of(visit.person(), attempt)
-                .ifPresent(running -> running.keep(RunningShop.PAGE_PATIENCE));
+        shops.of(visit.person(), attempt).ifPresent(running -> running.keep(RunningShop.PAGE_PATIENCE));
         var view = new CapacityView(study, attempt.address(), attempt.entries());
         if (!attempt.has(Entry.Type.END)) {
             house.show(context, "incident/capacity", study.title(), Chrome.Section.PRACTICE, view);
@@ -185,14 +154,13 @@ public final class CapacityPages implements Routes {
         if (!text.matches("\\d{1,4}")
                 || Integer.parseInt(text) < field.least()
                 || Integer.parseInt(text) > field.most()) {
-            throw OnCall.refusal(
-                    "For “"
-                            + field.label()
-                            + "”, type a whole number from "
-                            + field.least()
-                            + " to "
-                            + field.most()
-                            + ".");
+            throw OnCall.refusal("For “"
+                    + field.label()
+                    + "”, type a whole number from "
+                    + field.least()
+                    + " to "
+                    + field.most()
+                    + ".");
         }
         return Integer.parseInt(text);
     }
@@ -204,48 +172,37 @@ public final class CapacityPages implements Routes {
         Logbook logbook = logbook(house.visit(context));
         running.add(
                 Entry.Type.GUESS,
-                Map.of(
-                        "guess",
-                        answer.stream().map(String::valueOf).collect(Collectors.joining(" "))));
-        measure(
-                running,
-                study.checks(answer),
-                () -> {
-                    Logbook.Attempt attempt = running.attempt();
-                    Assessment assessment =
-                            new CapacityView(study, attempt.address(), attempt.entries())
-                                    .assessment();
-                    assessment
-                            .level()
-                            .ifPresent(level ->
-                                    logbook.rate(
-                                            attempt,
-                                            Capacities.exercise(study).id(),
-                                            level,
-                                            assessment.headline() + ".",
-                                            attempt.entries().getLast().second()));
-                    running.end(Entry.Ending.HELD, "");
-                });
+                Map.of("guess", answer.stream().map(String::valueOf).collect(Collectors.joining(" "))));
+        measure(running, study.checks(answer), () -> {
+            Logbook.Attempt attempt = running.attempt();
+            Assessment assessment = new CapacityView(study, attempt.address(), attempt.entries()).assessment();
+            assessment
+                    .level()
+                    .ifPresent(level -> logbook.rate(
+                            attempt,
+                            Capacities.exercise(study).id(),
+                            level,
+                            assessment.headline() + ".",
+                            attempt.entries().getLast().second()));
+            running.end(Entry.Ending.HELD, "");
+        });
     }
 
     /// Returns at once.
     private static void measure(RunningShop running, List<Study.Setup> setups, Runnable then) {
         LiveShop shop = running.shop();
         running.add(Entry.Type.ACTION, Map.of());
-        Thread.ofPlatform()
-                .daemon()
-                .name("measuring")
-                .start(() -> {
-                    try {
-                        for (Study.Setup setup : setups) {
-                            running.add(Entry.Type.RUN, Measurement.take(shop, setup).fields());
-                        }
-                        then.run();
-                    } catch (ShopException e) {
-                        running.end(Entry.Ending.BROKEN, e.sentence());
-                    } catch (InterruptedException _) {
-                        running.end(Entry.Ending.INTERRUPTED, "");
-                    }
-                });
+        Thread.ofPlatform().daemon().name("measuring").start(() -> {
+            try {
+                for (Study.Setup setup : setups) {
+                    running.add(Entry.Type.RUN, Measurement.take(shop, setup).fields());
+                }
+                then.run();
+            } catch (ShopException e) {
+                running.end(Entry.Ending.BROKEN, e.sentence());
+            } catch (InterruptedException _) {
+                running.end(Entry.Ending.INTERRUPTED, "");
+            }
+        });
     }
 }

@@ -51,24 +51,18 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
         return entries.stream()
                 .filter(entry -> entry.type() == Entry.Type.GUESS)
                 .findFirst()
-                .map(entry ->
-                        entry.words("guess").stream()
-                                .filter(word -> word.matches("\\d{1,4}"))
-                                .map(Integer::valueOf)
-                                .toList())
+                .map(entry -> entry.words("guess").stream()
+                        .filter(word -> word.matches("\\d{1,4}"))
+                        .map(Integer::valueOf)
+                        .toList())
                 .filter(numbers -> numbers.size() == study.answers().size());
     }
 
     /// Such as `Smallest pool: 4.`; empty until the candidate has answered.
     public String answerInWords() {
-        return answer().map(numbers ->
-                        IntStream.range(0, numbers.size())
-                                .mapToObj(at ->
-                                        study.answers().get(at).label()
-                                                + ": "
-                                                + numbers.get(at)
-                                                + ".")
-                                .collect(Collectors.joining(" ")))
+        return answer().map(numbers -> IntStream.range(0, numbers.size())
+                        .mapToObj(at -> study.answers().get(at).label() + ": " + numbers.get(at) + ".")
+                        .collect(Collectors.joining(" ")))
                 .orElse("");
     }
 
@@ -88,7 +82,9 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
     }
 
     private static List<Measurement> runs(Stream<Entry> some) {
-        return some.filter(entry -> entry.type() == Entry.Type.RUN).map(Measurement::of).toList();
+        return some.filter(entry -> entry.type() == Entry.Type.RUN)
+                .map(Measurement::of)
+                .toList();
     }
 
     /// The candidate's own runs.
@@ -103,11 +99,10 @@ public record CapacityView(Study study, String address, List<Entry> entries) {
 
     public Assessment assessment() {
         return answer().map(answer -> Assessment.of(study, answer, checks()))
-                .orElse(
-                        new Assessment(
-                                "The shop stopped before you answered",
-                                List.of("This attempt doesn't count."),
-                                Optional.empty()));
+                .orElse(new Assessment(
+                        "The shop stopped before you answered",
+                        List.of("This attempt doesn't count."),
+                        Optional.empty()));
     }
 
     /// The same runs in the simulator.

@@ -22,13 +22,11 @@ final class Charts {
     static StripChart customers(Shift shift, Optional<Integer> knew) {
         Impact impact = shift.impact();
         IntToDoubleFunction bad = at -> impact.suffered(at, at + 1);
-        IntToDoubleFunction all =
-                at ->
-                        bad.applyAsDouble(at)
-                                + Stream.of(Journey.BROWSE, Journey.BUY)
-                                        .map(it -> impact.of(it, at, at + 1))
-                                        .mapToInt(it -> it.all() - it.bad())
-                                        .sum();
+        IntToDoubleFunction all = at -> bad.applyAsDouble(at)
+                + Stream.of(Journey.BROWSE, Journey.BUY)
+                        .map(it -> impact.of(it, at, at + 1))
+                        .mapToInt(it -> it.all() - it.bad())
+                        .sum();
         int from = knew.orElse(Integer.MAX_VALUE);
         return StripChart.areas(
                 shift.now(),
@@ -42,13 +40,12 @@ final class Charts {
     static List<StripChart.Moment> actions(Shift shift, boolean labeled) {
         List<Shift.Deed> deeds = shift.deeds();
         return IntStream.range(0, deeds.size())
-                .mapToObj(at ->
-                        new StripChart.Moment(
-                                deeds.get(at).began(),
-                                labeled && at == deeds.size() - 1
-                                        ? "You " + Phrases.brief(deeds.get(at).action())
-                                        : "",
-                                false))
+                .mapToObj(at -> new StripChart.Moment(
+                        deeds.get(at).began(),
+                        labeled && at == deeds.size() - 1
+                                ? "You " + Phrases.brief(deeds.get(at).action())
+                                : "",
+                        false))
                 .toList();
     }
 
@@ -58,10 +55,7 @@ final class Charts {
     }
 
     static StripChart gauge(Gauge gauge, int seconds) {
-        return StripChart.line(
-                seconds,
-                Math.max(1, gauge.limit().orElse(10.0)),
-                values(gauge.values(), Double.NaN));
+        return StripChart.line(seconds, Math.max(1, gauge.limit().orElse(10.0)), values(gauge.values(), Double.NaN));
     }
 
     /// 0 if it has none.

@@ -9,8 +9,7 @@ import onsite.incident.drill.Evidence;
 /// One part of a signal that somebody has opened. `opened.jte` shows it.
 ///
 /// @param evidence what its button pins
-public record Closeup(
-        String title, Optional<Evidence> evidence, Body body, Optional<Recipe> recipe) {
+public record Closeup(String title, Optional<Evidence> evidence, Body body, Optional<Recipe> recipe) {
 
     /// @param folder with the log files
     public record View(String address, String folder, List<Closeup> parts) {}
@@ -38,8 +37,7 @@ public record Closeup(
     ///
     /// @param name indented by its depth
     /// @param from such as `14.4%`
-    public record Bar(
-            String name, String details, String error, String from, String width, String time) {}
+    public record Bar(String name, String details, String error, String from, String width, String time) {}
 
     Closeup(String title, Body body) {
         this(title, Optional.empty(), body, Optional.empty());

@@ -60,18 +60,15 @@ final class Closeups {
                 .filter(it -> it.evidence().key().equals(key))
                 .findFirst()
                 .map(this::log)
-                .or(() ->
-                        sights.routes().stream()
-                                .filter(it -> it.evidence().key().equals(key))
-                                .findFirst()
-                                .map(this::route))
-                .or(() ->
-                        sights.changes().stream()
-                                .filter(it -> it.evidence().key().equals(key))
-                                .findFirst()
-                                .map(Closeups::change))
-                .orElseThrow(
-                        () -> new Refusal(404, "No such signal", "The shop has no such signal."));
+                .or(() -> sights.routes().stream()
+                        .filter(it -> it.evidence().key().equals(key))
+                        .findFirst()
+                        .map(this::route))
+                .or(() -> sights.changes().stream()
+                        .filter(it -> it.evidence().key().equals(key))
+                        .findFirst()
+                        .map(Closeups::change))
+                .orElseThrow(() -> new Refusal(404, "No such signal", "The shop has no such signal."));
     }
 
     static Closeup.Curve curve(Shift shift, String reading, StripChart chart) {
@@ -79,17 +76,15 @@ final class Closeups {
     }
 
     private List<Closeup> log(LogGroup group) {
-        String servers =
-                group.servers().entrySet().stream()
-                        .map(each -> each.getValue() + " on " + each.getKey())
-                        .collect(Collectors.joining(", "));
+        String servers = group.servers().entrySet().stream()
+                .map(each -> each.getValue() + " on " + each.getKey())
+                .collect(Collectors.joining(", "));
         int first = first(group);
-        var message =
-                new Closeup(
-                                "This message, since " + shift.clock(first) + ": " + servers,
-                                group.evidence(),
-                                new Closeup.Nothing())
-                        .with(Recipe.log(group));
+        var message = new Closeup(
+                        "This message, since " + shift.clock(first) + ": " + servers,
+                        group.evidence(),
+                        new Closeup.Nothing())
+                .with(Recipe.log(group));
         return Stream.concat(Stream.of(message), trace("One of these requests", group.traceId()))
                 .toList();
     }
@@ -97,33 +92,20 @@ final class Closeups {
     private List<Closeup> route(Route route) {
         int highest = route.millis().stream().max(Integer::compare).orElse(0);
         IntToDoubleFunction millis = Charts.values(route.millis(), 0);
-        StripChart chart =
-                StripChart.line(
-                        shift.now(),
-                        100,
-                        at -> millis.applyAsDouble(at) > 0 ? millis.applyAsDouble(at) : Double.NaN);
-        List<List<String>> shares =
-                route.servers().stream()
-                        .map(it ->
-                                List.of(
-                                        it.server(),
-                                        String.valueOf(it.requests()),
-                                        String.valueOf(it.failures())))
-                        .toList();
+        StripChart chart = StripChart.line(
+                shift.now(), 100, at -> millis.applyAsDouble(at) > 0 ? millis.applyAsDouble(at) : Double.NaN);
+        List<List<String>> shares = route.servers().stream()
+                .map(it -> List.of(it.server(), String.valueOf(it.requests()), String.valueOf(it.failures())))
+                .toList();
         return Stream.concat(
                         Stream.of(
                                 new Closeup(
                                         "These requests",
                                         route.evidence(),
-                                        curve(
-                                                shift,
-                                                "Median time: up to " + millis(highest),
-                                                chart)),
+                                        curve(shift, "Median time: up to " + millis(highest), chart)),
                                 new Closeup(
                                                 "In the last 30 seconds",
-                                                new Closeup.Rows(
-                                                        List.of("Server", "Requests", "Failed"),
-                                                        shares))
+                                                new Closeup.Rows(List.of("Server", "Requests", "Failed"), shares))
                                         .with(Recipe.route(route))),
                         trace("The slowest request", route.slowestTraceId()))
                 .toList();
@@ -132,49 +114,30 @@ final class Closeups {
     /// With the plan of its slowest query.
     private Stream<Closeup> trace(String title, String id) {
         return (id.isEmpty() ? Stream.<Trace>empty() : sights.trace(id).stream())
-                .flatMap(trace ->
-                        Stream.concat(
-                                Stream.of(
-                                        new Closeup(title, trace.evidence(), waterfall(trace))
-                                                .with(Recipe.trace(trace))),
-                                trace.spans().stream()
-                                        .filter(span ->
-                                                span.isQuery()
-                                                        && span.name()
-                                                                .regionMatches(
-                                                                        true, 0, "select", 0, 6))
-                                        .collect(
-                                                Collectors.groupingBy(
-                                                        Trace.Span::name,
-                                                        Collectors.summingDouble(
-                                                                Trace.Span::millis)))
-                                        .entrySet()
-                                        .stream()
-                                        .max(Map.Entry.comparingByValue())
-                                        .stream()
-                                        .flatMap(slowest ->
-                                                table(() -> sights.plan(slowest.getKey())))));
+                .flatMap(trace -> Stream.concat(
+                        Stream.of(new Closeup(title, trace.evidence(), waterfall(trace)).with(Recipe.trace(trace))),
+                        trace.spans().stream()
+                                .filter(span -> span.isQuery() && span.name().regionMatches(true, 0, "select", 0, 6))
+                                .collect(Collectors.groupingBy(
+                                        Trace.Span::name, Collectors.summingDouble(Trace.Span::millis)))
+                                .entrySet()
+                                .stream()
+                                .max(Map.Entry.comparingByValue())
+                                .stream()
+                                .flatMap(slowest -> table(() -> sights.plan(slowest.getKey())))));
     }
 
     private static Closeup.Waterfall waterfall(Trace trace) {
         double whole = Math.max(1, trace.millis());
-        return new Closeup.Waterfall(
-                trace.spans().stream()
-                        .map(span ->
-                                new Closeup.Bar(
-                                        "   ".repeat(Math.min(span.depth(), 8)) + span.name(),
-                                        span.server()
-                                                + ": "
-                                                + span.name()
-                                                + " "
-                                                + span.attributes(),
-                                        span.error(),
-                                        Plot.fixed(Math.min(99.5, 100 * span.startMillis() / whole))
-                                                + "%",
-                                        Plot.fixed(Math.max(0.5, 100 * span.millis() / whole))
-                                                + "%",
-                                        millis(span.millis())))
-                        .toList());
+        return new Closeup.Waterfall(trace.spans().stream()
+                .map(span -> new Closeup.Bar(
+                        "   ".repeat(Math.min(span.depth(), 8)) + span.name(),
+                        span.server() + ": " + span.name() + " " + span.attributes(),
+                        span.error(),
+                        Plot.fixed(Math.min(99.5, 100 * span.startMillis() / whole)) + "%",
+                        Plot.fixed(Math.max(0.5, 100 * span.millis() / whole)) + "%",
+                        millis(span.millis())))
+                .toList());
     }
 
     static String millis(double millis) {
@@ -186,16 +149,12 @@ final class Closeups {
         try {
             return Stream.of(table(query.get()));
         } catch (ShopException e) {
-            return Stream.of(
-                    new Closeup("The database says: " + e.sentence(), new Closeup.Nothing()));
+            return Stream.of(new Closeup("The database says: " + e.sentence(), new Closeup.Nothing()));
         }
     }
 
     private static Closeup table(Table table) {
-        return new Closeup(
-                table.evidence().title(),
-                table.evidence(),
-                new Closeup.Rows(table.columns(), table.rows()));
+        return new Closeup(table.evidence().title(), table.evidence(), new Closeup.Rows(table.columns(), table.rows()));
     }
 
     private List<Closeup> clients() {
@@ -203,38 +162,26 @@ final class Closeups {
         sights.clients().stream()
                 .limit(CLIENTS_MAX)
                 .forEach(client ->
-                        parts.add(
-                                new Closeup(
-                                        client.evidence().title(),
-                                        client.evidence(),
-                                        new Closeup.Nothing())));
-        parts.add(
-                new Closeup(
-                                "These are the busiest clients of the last 30 seconds.",
-                                new Closeup.Nothing())
-                        .with(Recipe.clients()));
+                        parts.add(new Closeup(client.evidence().title(), client.evidence(), new Closeup.Nothing())));
+        parts.add(new Closeup("These are the busiest clients of the last 30 seconds.", new Closeup.Nothing())
+                .with(Recipe.clients()));
         return parts;
     }
 
     private Closeup switches() {
-        List<List<String>> rows =
-                Stream.of(Switch.values())
-                        .map(it -> List.of(it.word(), shop.isOn(it) ? "on" : "off", it.meaning()))
-                        .toList();
-        return new Closeup(
-                "For the whole shop",
-                new Closeup.Rows(List.of("Switch", "State", "When it's on"), rows));
+        List<List<String>> rows = Stream.of(Switch.values())
+                .map(it -> List.of(it.word(), shop.isOn(it) ? "on" : "off", it.meaning()))
+                .toList();
+        return new Closeup("For the whole shop", new Closeup.Rows(List.of("Switch", "State", "When it's on"), rows));
     }
 
     private static List<Closeup> change(ListedChange change) {
-        var main =
-                change.diff().isEmpty()
-                        ? new Closeup(
-                                change.sql().isEmpty() ? Words.capital(change.id()) : change.what(),
-                                change.evidence(),
-                                new Closeup.Nothing())
-                        : new Closeup(
-                                change.file(), change.evidence(), new Closeup.Diff(change.diff()));
+        var main = change.diff().isEmpty()
+                ? new Closeup(
+                        change.sql().isEmpty() ? Words.capital(change.id()) : change.what(),
+                        change.evidence(),
+                        new Closeup.Nothing())
+                : new Closeup(change.file(), change.evidence(), new Closeup.Diff(change.diff()));
         return change.sql().isEmpty()
                 ? List.of(main)
                 : List.of(main, new Closeup("It ran this SQL", new Closeup.Text(change.sql())));
@@ -245,18 +192,15 @@ final class Closeups {
         if (lines.isEmpty()) {
             return List.of(new Closeup("No line contains that.", new Closeup.Nothing()));
         }
-        var found =
-                new Closeup(
-                        "The latest " + Phrases.count(lines.size(), "line", "lines"),
-                        new Closeup.Text(String.join("\n\n", lines)));
-        Optional<String> trace =
-                Pattern.compile("\"trace_id\":\"(\\w+)\"")
-                        .matcher(lines.getLast())
-                        .results()
-                        .findFirst()
-                        .map(id -> id.group(1));
-        return Stream.concat(
-                        Stream.of(found), trace("The request of the last line", trace.orElse("")))
+        var found = new Closeup(
+                "The latest " + Phrases.count(lines.size(), "line", "lines"),
+                new Closeup.Text(String.join("\n\n", lines)));
+        Optional<String> trace = Pattern.compile("\"trace_id\":\"(\\w+)\"")
+                .matcher(lines.getLast())
+                .results()
+                .findFirst()
+                .map(id -> id.group(1));
+        return Stream.concat(Stream.of(found), trace("The request of the last line", trace.orElse("")))
                 .toList();
     }
 

@@ -16,11 +16,9 @@ import onsite.incident.shift.Timeline;
 ///
 /// @param panels empty while the shop starts
 /// @param folder with the log files
-public record ConsoleView(
-        Shift shift, String address, List<Panels.Panel> panels, List<Menu> menus, String folder) {
+public record ConsoleView(Shift shift, String address, List<Panels.Panel> panels, List<Menu> menus, String folder) {
 
-    public static final List<String> STEPS =
-            List.of("Acknowledge", "Help customers", "Remove the cause", "Postmortem");
+    public static final List<String> STEPS = List.of("Acknowledge", "Help customers", "Remove the cause", "Postmortem");
 
     /// A line of what has happened.
     public record Message(String who, String time, String text, boolean own) {}
@@ -36,7 +34,9 @@ public record ConsoleView(
                 shift,
                 address,
                 new Panels(shift, shop.sights()).all(),
-                Menu.all(shop.sights().servers().stream().map(server -> server.name()).toList()),
+                Menu.all(shop.sights().servers().stream()
+                        .map(server -> server.name())
+                        .toList()),
                 shop.folder().toString());
     }
 
@@ -60,69 +60,50 @@ public record ConsoleView(
 
     /// How it's going right now.
     public String recently() {
-        return shift.recently(
-                shift.troubled(shift.now()).stream()
-                        .filter(it -> it != Journey.CHECK)
-                        .findFirst()
-                        .or(this::worst)
-                        .orElse(Journey.BUY));
+        return shift.recently(shift.troubled(shift.now()).stream()
+                .filter(it -> it != Journey.CHECK)
+                .findFirst()
+                .or(this::worst)
+                .orElse(Journey.BUY));
     }
 
     public StripChart chart() {
-        return Charts.customers(shift, Optional.empty())
-                .marked(shift.now(), Charts.actions(shift, true));
+        return Charts.customers(shift, Optional.empty()).marked(shift.now(), Charts.actions(shift, true));
     }
 
     /// What the shop is busy with; may be empty.
     public String state() {
         return shift.underway()
                 .map(_ -> "Working on it… The next action has to wait until this one is done.")
-                .or(() ->
-                        shift.calledOver()
-                                .map(over ->
-                                        "Customers stay for another "
-                                                + Phrases.duration(
-                                                        Math.max(
-                                                                1,
-                                                                over
-                                                                        + shift.lastMinute()
-                                                                        - shift.now()))
-                                                + ". Then you name the cause."))
+                .or(() -> shift.calledOver()
+                        .map(over -> "Customers stay for another "
+                                + Phrases.duration(Math.max(1, over + shift.lastMinute() - shift.now()))
+                                + ". Then you name the cause."))
                 .orElse("");
     }
 
     public List<Message> messages() {
         List<Message> messages = new ArrayList<>();
-        messages.add(new Message("Before your shift", "", shift.drill().handover().strip(), false));
+        messages.add(
+                new Message("Before your shift", "", shift.drill().handover().strip(), false));
         for (Entry entry : shift.entries()) {
             String time = shift.clock(entry.second());
             switch (entry.type()) {
                 case READY ->
-                        messages.add(
-                                new Message(
-                                        "Shop",
-                                        time,
-                                        "The shop is open. Look around: what's normal?",
-                                        false));
-                case PAGE, NOT_OVER ->
-                        messages.add(new Message("Pager", time, entry.text(), false));
+                    messages.add(new Message("Shop", time, "The shop is open. Look around: what's normal?", false));
+                case PAGE, NOT_OVER -> messages.add(new Message("Pager", time, entry.text(), false));
                 case ACKNOWLEDGE -> messages.add(new Message("You", time, "I'm on it.", true));
-                case ACTION ->
-                        messages.add(new Message("You", time, Words.capital(entry.text()), true));
+                case ACTION -> messages.add(new Message("You", time, Words.capital(entry.text()), true));
                 case DONE, REFUSED -> messages.add(new Message("Shop", time, entry.text(), false));
                 case TELL ->
-                        messages.add(
-                                new Message(
-                                        "You, to customers",
-                                        time,
-                                        entry.text()
-                                                + Timeline.due(entry)
-                                                        .map(due ->
-                                                                " More by "
-                                                                        + shift.minute(due)
-                                                                        + ".")
-                                                        .orElse(""),
-                                        true));
+                    messages.add(new Message(
+                            "You, to customers",
+                            time,
+                            entry.text()
+                                    + Timeline.due(entry)
+                                            .map(due -> " More by " + shift.minute(due) + ".")
+                                            .orElse(""),
+                            true));
                 case NOTE -> messages.add(new Message("Your note", time, entry.text(), true));
                 case OVER -> messages.add(new Message("You", time, "It's over.", true));
                 default -> {}

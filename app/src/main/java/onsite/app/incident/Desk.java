@@ -35,8 +35,8 @@ record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill>
 
     /// @throws Refusal if there is none
     Drill drill(String slug) {
-        return Objects.requireNonNull(
-                drills.get(visit.practice().exercises().named(Exercises.DRILL, slug).id().slug()));
+        return Objects.requireNonNull(drills.get(
+                visit.practice().exercises().named(Exercises.DRILL, slug).id().slug()));
     }
 
     Optional<Drill> drill(Logbook.Attempt attempt) {
@@ -46,15 +46,13 @@ record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill>
     }
 
     Logbook.Attempt attempt(Drill drill, String id) {
-        return shops.settled(
-                visit.person(), logbook(), () -> logbook().find(Incidents.id(drill), id));
+        return shops.settled(visit.person(), logbook(), () -> logbook().find(Incidents.id(drill), id));
     }
 
     /// The shift that's running.
     Optional<OnCall> onCall() {
         return shops.of(visit.person())
-                .flatMap(running ->
-                        drill(running.attempt()).map(drill -> new OnCall(drill, running)));
+                .flatMap(running -> drill(running.attempt()).map(drill -> new OnCall(drill, running)));
     }
 
     OnCall start(Drill drill) {
@@ -95,15 +93,11 @@ record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill>
     static Map<String, String> cause(Drill drill, Function<String, String> chosen) {
         Map<String, String> fields = new HashMap<>();
         for (Diagnosis.Question question : Diagnosis.questions(drill)) {
-            List<String> ids =
-                    Stream.concat(
-                                    question.choices().stream().map(Cause.Choice::id),
-                                    Stream.of("unknown"))
-                            .toList();
+            List<String> ids = Stream.concat(question.choices().stream().map(Cause.Choice::id), Stream.of("unknown"))
+                    .toList();
             String id = chosen.apply(question.field());
             if (!ids.contains(id)) {
-                throw OnCall.refusal(
-                        "For “" + question.field() + "”, choose " + Wording.either(ids) + ".");
+                throw OnCall.refusal("For “" + question.field() + "”, choose " + Wording.either(ids) + ".");
             }
             fields.put(question.field(), id);
         }
@@ -111,40 +105,28 @@ record Desk(House house, Visit visit, RunningShops shops, SortedMap<Slug, Drill>
     }
 
     /// Stores the cause of a shift that has ended, and its rating. Only the first answer counts.
-    Logbook.Attempt conclude(
-            Drill drill, Logbook.Attempt attempt, Function<String, String> chosen) {
+    Logbook.Attempt conclude(Drill drill, Logbook.Attempt attempt, Function<String, String> chosen) {
         if (!attempt.has(Entry.Type.END)) {
             throw new Refusal(409, "Not yet", "End the drill first.");
         }
         if (!attempt.has(Entry.Type.CAUSE)) {
-            var entry =
-                    new Entry(
-                            Entry.Type.CAUSE,
-                            attempt.entries().getLast().second(),
-                            cause(drill, chosen));
-            visit.journal()
-                    .together(() -> {
-                        logbook().add(attempt, entry);
-                        var findings =
-                                new Findings(
-                                        new Shift(
-                                                drill,
-                                                logbook()
-                                                        .find(
-                                                                Incidents.id(drill),
-                                                                attempt.id().text())
-                                                        .entries()));
-                        if (findings.counts()) {
-                            Standing standing = findings.standing();
-                            logbook()
-                                    .rate(
-                                            attempt,
-                                            Incidents.id(drill),
-                                            standing.level(),
-                                            standing.reason(),
-                                            findings.shift().now());
-                        }
-                    });
+            var entry = new Entry(Entry.Type.CAUSE, attempt.entries().getLast().second(), cause(drill, chosen));
+            visit.journal().together(() -> {
+                logbook().add(attempt, entry);
+                var findings = new Findings(new Shift(
+                        drill,
+                        logbook().find(Incidents.id(drill), attempt.id().text()).entries()));
+                if (findings.counts()) {
+                    Standing standing = findings.standing();
+                    logbook()
+                            .rate(
+                                    attempt,
+                                    Incidents.id(drill),
+                                    standing.level(),
+                                    standing.reason(),
+                                    findings.shift().now());
+                }
+            });
         }
         return attempt(drill, attempt.id().text());
     }

@@ -62,9 +62,7 @@ final class DrillApi implements Routes {
 
     private static Refusal none() {
         return new Refusal(
-                409,
-                "No drill is running",
-                "No drill is running. Start one with ./onsite drill start NAME.");
+                409, "No drill is running", "No drill is running. Start one with ./onsite drill start NAME.");
     }
 
     private OnCall onCall(Context context) {
@@ -94,10 +92,7 @@ final class DrillApi implements Routes {
             throw new Refusal(
                     503,
                     "The shop didn't start",
-                    (why
-                                    + " You can talk it through instead: ./onsite drill start "
-                                    + drill.slug()
-                                    + " --talk")
+                    (why + " You can talk it through instead: ./onsite drill start " + drill.slug() + " --talk")
                             .strip());
         }
         Json.answer(context, status(call).put("handover", drill.handover().strip()));
@@ -105,31 +100,29 @@ final class DrillApi implements Routes {
 
     private static ObjectNode status(OnCall call) {
         Shift shift = call.shift();
-        ObjectNode json =
-                Json.object()
-                        .put("drill", call.drill().slug().text())
-                        .put("address", call.running().attempt().address())
-                        .put(
-                                "logs",
-                                shift.isReady() ? call.running().shop().folder().toString() : null)
-                        .put("now", shift.clock(shift.now()))
-                        .put("page", shift.paged().map(shift::clock).orElse(null))
-                        .put("pager", shift.last(Entry.Type.PAGE).map(Entry::text).orElse(null))
-                        .put("failed", shift.impact().suffered(0, shift.now()))
-                        .put("customers", shift.impact().summary() + ".");
+        ObjectNode json = Json.object()
+                .put("drill", call.drill().slug().text())
+                .put("address", call.running().attempt().address())
+                .put("logs", shift.isReady() ? call.running().shop().folder().toString() : null)
+                .put("now", shift.clock(shift.now()))
+                .put("page", shift.paged().map(shift::clock).orElse(null))
+                .put("pager", shift.last(Entry.Type.PAGE).map(Entry::text).orElse(null))
+                .put("failed", shift.impact().suffered(0, shift.now()))
+                .put("customers", shift.impact().summary() + ".");
         ObjectNode failing = json.putObject("failing");
         for (Journey journey : shift.troubled(shift.now())) {
             failing.put(
                     journey.word(),
-                    shift.impact().of(journey, shift.now() - RECENT, shift.now()).percent()
+                    shift.impact()
+                                    .of(journey, shift.now() - RECENT, shift.now())
+                                    .percent()
                             / 100.0);
         }
         ArrayNode did = json.putArray("did");
         shift.deeds()
-                .forEach(deed ->
-                        did.addObject()
-                                .put("at", shift.clock(deed.began()))
-                                .put("action", deed.action().words()));
+                .forEach(deed -> did.addObject()
+                        .put("at", shift.clock(deed.began()))
+                        .put("action", deed.action().words()));
         ArrayNode pins = json.putArray("pins");
         shift.pins().forEach(pin -> pins.add(pin.text()));
         return json;
@@ -158,21 +151,18 @@ final class DrillApi implements Routes {
         OnCall call = onCall(context);
         String text = body(context).path("text").asText().strip().toLowerCase(Locale.ROOT);
         Sights sights = call.running().shop().sights();
-        List<Evidence> found =
-                Stream.of(Evidence.Kind.values())
-                        .filter(kind -> kind != Evidence.Kind.TRACE)
-                        .flatMap(kind -> sights.visible(kind).stream())
-                        .filter(each -> each.title().toLowerCase(Locale.ROOT).contains(text))
-                        .toList();
+        List<Evidence> found = Stream.of(Evidence.Kind.values())
+                .filter(kind -> kind != Evidence.Kind.TRACE)
+                .flatMap(kind -> sights.visible(kind).stream())
+                .filter(each -> each.title().toLowerCase(Locale.ROOT).contains(text))
+                .toList();
         if (text.matches("[0-9a-f]{16,32}")) {
             found = sights.trace(text).map(Trace::evidence).stream().toList();
         }
         if (found.size() != 1) {
             throw OnCall.refusal(
                     found.isEmpty()
-                            ? "No log message, change, metric, query or trace ID matches "
-                                    + Wording.quoted(text)
-                                    + "."
+                            ? "No log message, change, metric, query or trace ID matches " + Wording.quoted(text) + "."
                             : found.size()
                                     + " things match. Be more specific: "
                                     + found.stream()
@@ -198,11 +188,10 @@ final class DrillApi implements Routes {
     private void stop(Context context) {
         Desk desk = desks.apply(context);
         JsonNode body = body(context);
-        Logbook.Attempt latest =
-                desk.logbook().latest().stream()
-                        .filter(it -> !it.isTalk() && desk.drill(it).isPresent())
-                        .findFirst()
-                        .orElseThrow(DrillApi::none);
+        Logbook.Attempt latest = desk.logbook().latest().stream()
+                .filter(it -> !it.isTalk() && desk.drill(it).isPresent())
+                .findFirst()
+                .orElseThrow(DrillApi::none);
         Drill drill = desk.drill(latest).orElseThrow();
         desk.onCall().ifPresent(call -> call.running().end(Entry.Ending.STOPPED, ""));
         Logbook.Attempt attempt = desk.attempt(drill, latest.id().text());
@@ -211,8 +200,7 @@ final class DrillApi implements Routes {
             attempt = desk.conclude(drill, attempt, field -> body.path(field).asText("unknown"));
         }
         var shift = new Shift(drill, attempt.entries());
-        ObjectNode json =
-                Json.object().put("drill", drill.slug().text()).put("address", attempt.address());
+        ObjectNode json = Json.object().put("drill", drill.slug().text()).put("address", attempt.address());
         if (ShiftRoutes.awaitsCause(shift)) {
             ObjectNode choices = json.putObject("choices");
             for (Diagnosis.Question question : questions) {
@@ -220,9 +208,7 @@ final class DrillApi implements Routes {
                 question.choices().forEach(choice -> each.put(choice.id(), choice.label()));
             }
         } else {
-            debrief(
-                    new ShiftDebrief(new Findings(shift), attempt.address(), Optional.empty()),
-                    json);
+            debrief(new ShiftDebrief(new Findings(shift), attempt.address(), Optional.empty()), json);
         }
         Json.answer(context, json);
     }
@@ -234,17 +220,21 @@ final class DrillApi implements Routes {
                 .put("failed", view.shift().impact().suffered(0, view.shift().now()))
                 .put(
                         "rating",
-                        findings.counts() ? Logbook.rating(findings.standing().level()).id() : null)
+                        findings.counts()
+                                ? Logbook.rating(findings.standing().level()).id()
+                                : null)
                 .put("reason", view.rating())
                 .put(
                         "cause",
-                        view.shift().paged().map(_ -> view.drill().cause().says()).orElse(null));
+                        view.shift()
+                                .paged()
+                                .map(_ -> view.drill().cause().says())
+                                .orElse(null));
         ArrayNode steps = json.putArray("steps");
         view.steps()
-                .forEach(step ->
-                        steps.addObject()
-                                .put("at", view.shift().clock(step.second()))
-                                .put("what", step.what())
-                                .put("note", step.note()));
+                .forEach(step -> steps.addObject()
+                        .put("at", view.shift().clock(step.second()))
+                        .put("what", step.what())
+                        .put("note", step.note()));
     }
 }

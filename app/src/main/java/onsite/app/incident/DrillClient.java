@@ -26,9 +26,8 @@ record DrillClient(int port, Optional<AccessToken> token) {
         Home home = surroundings.home();
         return RunningServer.find(home, surroundings.environment())
                 .map(server -> new DrillClient(server.port(), AccessToken.read(home)))
-                .orElseThrow(() ->
-                        new BadInput(
-                                "Drills run in Onsite's server. Start ./onsite in another terminal, and try again."));
+                .orElseThrow(() -> new BadInput(
+                        "Drills run in Onsite's server. Start ./onsite in another terminal, and try again."));
     }
 
     String url(String path) {
@@ -39,16 +38,12 @@ record DrillClient(int port, Optional<AccessToken> token) {
     /// @throws BadInput with the server's sentence, if it refuses
     JsonNode send(String path, Optional<JsonNode> body) {
         try {
-            var connection =
-                    (HttpURLConnection)
-                            URI.create(url(DrillApi.PATH + path))
-                                    .toURL()
-                                    .openConnection(Proxy.NO_PROXY);
+            var connection = (HttpURLConnection)
+                    URI.create(url(DrillApi.PATH + path)).toURL().openConnection(Proxy.NO_PROXY);
             connection.setConnectTimeout(CONNECT_MILLIS_MAX);
             connection.setReadTimeout(ANSWER_MILLIS_MAX);
             connection.setRequestProperty("Accept", "application/json");
-            token.ifPresent(
-                    it -> connection.setRequestProperty("Authorization", it.authorization()));
+            token.ifPresent(it -> connection.setRequestProperty("Authorization", it.authorization()));
             if (body.isPresent()) {
                 connection.setRequestProperty("Content-Type", "application/json");
                 connection.setDoOutput(true);
@@ -57,8 +52,7 @@ record DrillClient(int port, Optional<AccessToken> token) {
                 }
             }
             boolean done = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
-            try (InputStream in =
-                    done ? connection.getInputStream() : connection.getErrorStream()) {
+            try (InputStream in = done ? connection.getInputStream() : connection.getErrorStream()) {
                 JsonNode answer = JSON.readTree(in);
                 if (!done) {
                     throw new BadInput(answer.path("detail").asText());

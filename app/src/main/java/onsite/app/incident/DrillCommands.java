@@ -56,16 +56,11 @@ public final class DrillCommands {
         public final void run() {
             DrillClient client = DrillClient.find(surroundings);
             JsonNode answer = client.send(path, request());
-            List<String> lines =
-                    json
-                            ? List.of(answer.toString())
-                            : lines(answer, client.url(answer.path("address").asText()));
+            List<String> lines = json
+                    ? List.of(answer.toString())
+                    : lines(answer, client.url(answer.path("address").asText()));
             // A drill's author decides what's in there, and mustn't control the terminal.
-            lines.forEach(line ->
-                    surroundings
-                            .terminal()
-                            .out()
-                            .println(line.replaceAll("[\\p{Cc}&&[^\\n]]", "")));
+            lines.forEach(line -> surroundings.terminal().out().println(line.replaceAll("[\\p{Cc}&&[^\\n]]", "")));
         }
     }
 
@@ -90,10 +85,7 @@ public final class DrillCommands {
         @Override
         List<String> lines(JsonNode answer, String page) {
             return talk
-                    ? List.of(
-                            answer.path("question").asText(),
-                            "",
-                            "The interviewer is waiting at " + page)
+                    ? List.of(answer.path("question").asText(), "", "The interviewer is waiting at " + page)
                     : List.of(
                             answer.path("handover").asText(),
                             "",
@@ -118,11 +110,10 @@ public final class DrillCommands {
         @Override
         List<String> lines(JsonNode answer, String page) {
             List<String> lines = new ArrayList<>();
-            lines.add(
-                    "It's "
-                            + answer.path("now").asText()
-                            + ". "
-                            + answer.path("customers").asText());
+            lines.add("It's "
+                    + answer.path("now").asText()
+                    + ". "
+                    + answer.path("customers").asText());
             lines.add(
                     answer.hasNonNull("page")
                             ? "The pager first rang at "
@@ -132,18 +123,13 @@ public final class DrillCommands {
                             : "The pager hasn't rung.");
             answer.path("failing")
                     .properties()
-                    .forEach(each ->
-                            lines.add(
-                                    "Failing or slow right now: "
-                                            + Math.round(100 * each.getValue().asDouble())
-                                            + "% of "
-                                            + Impact.journey(each.getKey())
-                                                    .map(Journey::plural)
-                                                    .orElse(each.getKey())));
+                    .forEach(each -> lines.add("Failing or slow right now: "
+                            + Math.round(100 * each.getValue().asDouble())
+                            + "% of "
+                            + Impact.journey(each.getKey()).map(Journey::plural).orElse(each.getKey())));
             answer.path("did")
-                    .forEach(did ->
-                            lines.add(
-                                    did.path("at").asText() + "  " + did.path("action").asText()));
+                    .forEach(did -> lines.add(
+                            did.path("at").asText() + "  " + did.path("action").asText()));
             answer.path("pins").forEach(pin -> lines.add("Pinned: " + pin.asText()));
             return lines;
         }
@@ -152,10 +138,7 @@ public final class DrillCommands {
     @Command(name = "do", description = "Does something to the shop, such as: roll back orders")
     static final class Act extends Remote {
 
-        @Parameters(
-                paramLabel = "WORD",
-                arity = "1..*",
-                description = "the action; docs/incidents.md lists them")
+        @Parameters(paramLabel = "WORD", arity = "1..*", description = "the action; docs/incidents.md lists them")
         private List<String> words = List.of();
 
         Act(Surroundings surroundings) {
@@ -173,8 +156,7 @@ public final class DrillCommands {
 
         @Parameters(
                 paramLabel = "TEXT",
-                description =
-                        "part of a log message, a change, a metric or a query you ran; or a trace ID")
+                description = "part of a log message, a change, a metric or a query you ran; or a trace ID")
         private String text = "";
 
         Pin(Surroundings surroundings) {
@@ -193,10 +175,7 @@ public final class DrillCommands {
         @Parameters(paramLabel = "TEXT", description = "what you tell them")
         private String text = "";
 
-        @Option(
-                names = "--next",
-                paramLabel = "TIME",
-                description = "when they'll hear more, such as 10m")
+        @Option(names = "--next", paramLabel = "TIME", description = "when they'll hear more, such as 10m")
         private String next = "";
 
         @Option(
@@ -221,19 +200,13 @@ public final class DrillCommands {
     @Command(name = "stop", description = "Ends the drill. Name the cause to get the debrief.")
     static final class Stop extends Remote {
 
-        @Option(
-                names = "--where",
-                paramLabel = "PLACE",
-                description = "where the fault was, or unknown")
+        @Option(names = "--where", paramLabel = "PLACE", description = "where the fault was, or unknown")
         private @Nullable String where;
 
         @Option(names = "--what", paramLabel = "FAULT", description = "what it was")
         private @Nullable String what;
 
-        @Option(
-                names = "--since",
-                paramLabel = "CHANGE",
-                description = "the change or event that is most to blame")
+        @Option(names = "--since", paramLabel = "CHANGE", description = "the change or event that is most to blame")
         private @Nullable String since;
 
         Stop(Surroundings surroundings) {
@@ -252,40 +225,34 @@ public final class DrillCommands {
             if (answer.has("choices")) {
                 lines.add("The shop has stopped. To get the debrief, name the cause:");
                 lines.add("./onsite drill stop --where PLACE --what FAULT --since CHANGE");
-                for (Map.Entry<String, JsonNode> question : answer.path("choices").properties()) {
+                for (Map.Entry<String, JsonNode> question :
+                        answer.path("choices").properties()) {
                     lines.add("\n--" + question.getKey());
                     question.getValue()
                             .properties()
-                            .forEach(choice ->
-                                    lines.add(
-                                            "  %-22s %s"
-                                                    .formatted(
-                                                            choice.getKey(),
-                                                            choice.getValue().asText())));
+                            .forEach(choice -> lines.add("  %-22s %s"
+                                    .formatted(
+                                            choice.getKey(), choice.getValue().asText())));
                 }
                 lines.add("\nOr in the browser: " + page);
                 return lines;
             }
-            lines.addAll(
-                    List.of(
-                            answer.path("headline").asText() + ".",
-                            answer.path("customers").asText(),
-                            ""));
+            lines.addAll(List.of(
+                    answer.path("headline").asText() + ".",
+                    answer.path("customers").asText(),
+                    ""));
             answer.path("steps")
-                    .forEach(step ->
-                            lines.add(
-                                    (step.path("at").asText()
-                                                    + "  "
-                                                    + step.path("what").asText()
-                                                    + "\n          "
-                                                    + step.path("note").asText())
-                                            .strip()));
-            lines.add(
-                    "\n"
-                            + (answer.path("cause").asText("")
-                                            + "\n"
-                                            + answer.path("reason").asText())
-                                    .strip());
+                    .forEach(step -> lines.add((step.path("at").asText()
+                                    + "  "
+                                    + step.path("what").asText()
+                                    + "\n          "
+                                    + step.path("note").asText())
+                            .strip()));
+            lines.add("\n"
+                    + (answer.path("cause").asText("")
+                                    + "\n"
+                                    + answer.path("reason").asText())
+                            .strip());
             lines.add("The whole debrief: " + page);
             return lines;
         }

@@ -34,13 +34,12 @@ final class DrillListCommand implements Runnable {
             var practice = surroundings.practice(content, store.journal(Person.LOCAL));
             practice.exercises()
                     .all(Exercises.DRILL)
-                    .forEach(drill ->
-                            drills.addObject()
-                                    .put("slug", drill.id().slug().text())
-                                    .put("name", drill.name())
-                                    .put("difficulty", drill.difficulty().id())
-                                    .put("minutes", drill.minutes())
-                                    .put("done", practice.now().isDone(drill.id())));
+                    .forEach(drill -> drills.addObject()
+                            .put("slug", drill.id().slug().text())
+                            .put("name", drill.name())
+                            .put("difficulty", drill.difficulty().id())
+                            .put("minutes", drill.minutes())
+                            .put("done", practice.now().isDone(drill.id())));
         }
         PrintStream out = surroundings.terminal().out();
         if (json) {
@@ -48,15 +47,14 @@ final class DrillListCommand implements Runnable {
             return;
         }
         for (JsonNode drill : drills) {
-            out.println(
-                    "%-22s %-35s %-6s %2d min %s"
-                            .formatted(
-                                    drill.path("slug").asText(),
-                                    drill.path("name").asText(),
-                                    drill.path("difficulty").asText(),
-                                    drill.path("minutes").asInt(),
-                                    drill.path("done").asBoolean() ? "done" : "")
-                            .stripTrailing());
+            out.println("%-22s %-35s %-6s %2d min %s"
+                    .formatted(
+                            drill.path("slug").asText(),
+                            drill.path("name").asText(),
+                            drill.path("difficulty").asText(),
+                            drill.path("minutes").asInt(),
+                            drill.path("done").asBoolean() ? "done" : "")
+                    .stripTrailing());
         }
         out.println(
                 drills.isEmpty()

@@ -33,8 +33,7 @@ public final class DrillPages implements Routes {
 
     /// @param running the address of the person's shop, if one runs
     /// @param own whether it's this exercise's
-    public record StartView(
-            Exercise exercise, Optional<String> running, boolean own, List<Past> past) {
+    public record StartView(Exercise exercise, Optional<String> running, boolean own, List<Past> past) {
 
         /// Whether it's a capacity exercise in which people run the shop themselves.
         public boolean measures() {
@@ -48,8 +47,7 @@ public final class DrillPages implements Routes {
 
     private final House house;
     private final RunningShops shops;
-    private final LazyContent<Drills> drills =
-            new LazyContent<>(content -> Drills.read(content.root()));
+    private final LazyContent<Drills> drills = new LazyContent<>(content -> Drills.read(content.root()));
     private final ShiftRoutes shifts = new ShiftRoutes(this::desk);
     private final TalkRoutes talks = new TalkRoutes(this::desk);
 
@@ -59,7 +57,8 @@ public final class DrillPages implements Routes {
     }
 
     private Desk desk(Context context) {
-        return new Desk(house, house.visit(context), shops, drills.of(house.content()).drills());
+        return new Desk(
+                house, house.visit(context), shops, drills.of(house.content()).drills());
     }
 
     @Override
@@ -87,27 +86,20 @@ public final class DrillPages implements Routes {
 
     /// @param name what the list calls an attempt
     static StartView start(
-            House house,
-            Visit visit,
-            RunningShops shops,
-            Exercise exercise,
-            Function<Logbook.Attempt, String> name) {
+            House house, Visit visit, RunningShops shops, Exercise exercise, Function<Logbook.Attempt, String> name) {
         Optional<Logbook.Attempt> running = shops.of(visit.person()).map(RunningShop::attempt);
-        List<Past> past =
-                new Logbook(visit.journal(), house.clock())
-                        .latest().stream()
-                                .filter(attempt -> attempt.exercise().equals(exercise.id().text()))
-                                .filter(attempt ->
-                                        shops.of(visit.person(), attempt).isEmpty()
-                                                && (attempt.isTalk()
-                                                        || attempt.has(Entry.Type.READY)))
-                                .limit(PAST)
-                                .map(attempt ->
-                                        new Past(
-                                                attempt.address(),
-                                                name.apply(attempt),
-                                                Moment.of(attempt.at(), house.now(), house.zone())))
-                                .toList();
+        List<Past> past = new Logbook(visit.journal(), house.clock())
+                .latest().stream()
+                        .filter(attempt ->
+                                attempt.exercise().equals(exercise.id().text()))
+                        .filter(attempt -> shops.of(visit.person(), attempt).isEmpty()
+                                && (attempt.isTalk() || attempt.has(Entry.Type.READY)))
+                        .limit(PAST)
+                        .map(attempt -> new Past(
+                                attempt.address(),
+                                name.apply(attempt),
+                                Moment.of(attempt.at(), house.now(), house.zone())))
+                        .toList();
         return new StartView(
                 exercise,
                 running.map(Logbook.Attempt::address),
@@ -119,9 +111,7 @@ public final class DrillPages implements Routes {
         if (attempt.isTalk()) {
             return attempt.has(Entry.Type.END) ? "A conversation" : "Continue the conversation";
         }
-        return ShiftRoutes.awaitsCause(new Shift(drill, attempt.entries()))
-                ? "Name the cause"
-                : "The debrief";
+        return ShiftRoutes.awaitsCause(new Shift(drill, attempt.entries())) ? "Name the cause" : "The debrief";
     }
 
     /// A mock round sends its `round` in the query, and gets the conversation.

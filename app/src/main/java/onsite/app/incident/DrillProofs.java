@@ -29,12 +29,7 @@ final class DrillProofs {
     }
 
     ExerciseCheck check(Drill drill, Path content) {
-        return ExerciseCheck.of(
-                        Incidents.id(drill),
-                        content,
-                        Drills.FOLDER,
-                        getClass(),
-                        depth -> found(drill, depth))
+        return ExerciseCheck.of(Incidents.id(drill), content, Drills.FOLDER, getClass(), depth -> found(drill, depth))
                 .whenChosen(() -> choose(drill));
     }
 
@@ -51,11 +46,10 @@ final class DrillProofs {
             var proof = new Proof(shops, workshop.cache().resolve("builds"));
             reports.addAll(proof.of(List.copyOf(chosen), depth));
         }
-        Proof.Report report =
-                reports.stream()
-                        .filter(each -> each.drill().equals(drill))
-                        .findFirst()
-                        .orElseThrow();
+        Proof.Report report = reports.stream()
+                .filter(each -> each.drill().equals(drill))
+                .findFirst()
+                .orElseThrow();
         return new Found(
                 report.diagnostics().stream().map(Diagnostic::toString).toList(),
                 report.undecided(),

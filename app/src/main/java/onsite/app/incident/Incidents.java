@@ -33,8 +33,7 @@ public final class Incidents implements Feature {
 
     private static final Logger log = LoggerFactory.getLogger(Incidents.class);
 
-    private final LazyContent<List<Exercise>> exercises =
-            LazyContent.listing(Exercises.DRILL, Incidents::read);
+    private final LazyContent<List<Exercise>> exercises = LazyContent.listing(Exercises.DRILL, Incidents::read);
 
     @Override
     public Shelf shelf(Content content, Journal journal) {
@@ -74,7 +73,9 @@ public final class Incidents implements Feature {
                 List.of("incident", "on call", "outage"),
                 drill.difficulty(),
                 "Incidents",
-                Stream.concat(Stream.of(THEME), drill.topics().stream()).distinct().toList(),
+                Stream.concat(Stream.of(THEME), drill.topics().stream())
+                        .distinct()
+                        .toList(),
                 List.of(RoundType.DOMAIN),
                 Duration.ofMinutes(drill.minutes()),
                 Optional.empty(),

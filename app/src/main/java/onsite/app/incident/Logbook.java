@@ -90,8 +90,7 @@ final class Logbook {
                 .flatMap(log::find)
                 .map(Logbook::attempt)
                 .filter(attempt -> attempt.exercise().equals(exercise.text()))
-                .orElseThrow(
-                        () -> new Refusal(404, "No such attempt", "This attempt doesn't exist."));
+                .orElseThrow(() -> new Refusal(404, "No such attempt", "This attempt doesn't exist."));
     }
 
     /// The newest first.
@@ -100,7 +99,8 @@ final class Logbook {
     }
 
     private static Attempt attempt(TalkLog.Talk talk) {
-        return new Attempt(talk.id(), talk.at(), talk.said().stream().map(Logbook::entry).toList());
+        return new Attempt(
+                talk.id(), talk.at(), talk.said().stream().map(Logbook::entry).toList());
     }
 
     /// A damaged one becomes a second beginning, which means nothing.
@@ -114,21 +114,15 @@ final class Logbook {
     }
 
     /// Tells the plan how an attempt went. Doing so twice counts once.
-    void rate(
-            Attempt attempt,
-            ExerciseId exercise,
-            Standing.Level level,
-            String reason,
-            int seconds) {
+    void rate(Attempt attempt, ExerciseId exercise, Standing.Level level, String reason, int seconds) {
         journal.done()
-                .add(
-                        new Done(
-                                exercise.text() + "#" + attempt.id().text(),
-                                exercise,
-                                Optional.of(rating(level)),
-                                reason,
-                                Duration.ofSeconds(Math.clamp(seconds, 60, 2 * 3600)),
-                                clock.instant()));
+                .add(new Done(
+                        exercise.text() + "#" + attempt.id().text(),
+                        exercise,
+                        Optional.of(rating(level)),
+                        reason,
+                        Duration.ofSeconds(Math.clamp(seconds, 60, 2 * 3600)),
+                        clock.instant()));
     }
 
     static Rating rating(Standing.Level level) {

@@ -21,22 +21,15 @@ public record Menu(String id, String label, List<Item> items) {
 
     static List<Menu> all(List<String> servers) {
         return Stream.of(Verb.values())
-                .map(verb ->
-                        new Menu(
-                                verb.name().toLowerCase(Locale.ROOT),
-                                label(verb),
-                                items(verb, servers)))
+                .map(verb -> new Menu(verb.name().toLowerCase(Locale.ROOT), label(verb), items(verb, servers)))
                 .toList();
     }
 
     /// For a shop with its usual servers.
     static List<Menu> usual() {
-        return all(
-                Stream.of(Service.values())
-                        .flatMap(service ->
-                                IntStream.rangeClosed(1, service.servers())
-                                        .mapToObj(service::server))
-                        .toList());
+        return all(Stream.of(Service.values())
+                .flatMap(service -> IntStream.rangeClosed(1, service.servers()).mapToObj(service::server))
+                .toList());
     }
 
     private static String label(Verb verb) {
@@ -57,17 +50,13 @@ public record Menu(String id, String label, List<Item> items) {
             case SQL -> typed(verb, "Statement");
             case SERVER -> chosen(verb, servers);
             case SERVICE_OR_SERVER ->
-                    chosen(verb, Stream.concat(choices.stream(), servers.stream()).toList());
+                chosen(verb, Stream.concat(choices.stream(), servers.stream()).toList());
             case SERVICE, JOB -> chosen(verb, choices);
             case SWITCH ->
-                    Stream.of(Switch.values())
-                            .map(it ->
-                                    new Item(
-                                            verb.words() + " " + it.word(),
-                                            it.word(),
-                                            "",
-                                            "When it's on: " + it.meaning()))
-                            .toList();
+                Stream.of(Switch.values())
+                        .map(it -> new Item(
+                                verb.words() + " " + it.word(), it.word(), "", "When it's on: " + it.meaning()))
+                        .toList();
             case SETTING -> Stream.of(Setting.values()).flatMap(Menu::settings).toList();
         };
     }
@@ -75,12 +64,8 @@ public record Menu(String id, String label, List<Item> items) {
     private static Stream<Item> settings(Setting setting) {
         return setting.usual().keySet().stream()
                 .map(service -> setting.word() + " of " + service.word())
-                .map(name ->
-                        new Item(
-                                "set " + name + " to",
-                                name,
-                                setting.least() + " to " + setting.most(),
-                                setting.meaning()));
+                .map(name -> new Item(
+                        "set " + name + " to", name, setting.least() + " to " + setting.most(), setting.meaning()));
     }
 
     private static List<Item> typed(Verb verb, String asks) {

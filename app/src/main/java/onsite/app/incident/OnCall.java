@@ -36,8 +36,7 @@ record OnCall(Drill drill, RunningShop running) {
     void tick() {
         synchronized (running) {
             List<Alert.Page> pages = running.shop().pages();
-            for (Alert.Page page :
-                    pages.subList(shift().all(Entry.Type.PAGE).size(), pages.size())) {
+            for (Alert.Page page : pages.subList(shift().all(Entry.Type.PAGE).size(), pages.size())) {
                 running.add(Entry.Type.PAGE, Map.of("text", page.sentence()));
             }
             Shift shift = shift();
@@ -97,10 +96,7 @@ record OnCall(Drill drill, RunningShop running) {
             text = shop.act(action);
         } catch (ShopException e) {
             // Only a refusal means that nothing has changed.
-            type =
-                    e.reason() == ShopException.Reason.REFUSED
-                            ? Entry.Type.REFUSED
-                            : Entry.Type.DONE;
+            type = e.reason() == ShopException.Reason.REFUSED ? Entry.Type.REFUSED : Entry.Type.DONE;
             text = e.sentence();
         } catch (InterruptedException _) {
             type = Entry.Type.REFUSED;
@@ -129,29 +125,25 @@ record OnCall(Drill drill, RunningShop running) {
     /// @param key of something that a page has shown, or that can be seen now
     void pin(String key) {
         LiveShop shop = running.shop();
-        List<Evidence> seen =
-                Stream.concat(
-                                Stream.ofNullable(running.shown().get(key)),
-                                shop.sights().evidence(key).stream())
-                        .toList();
+        List<Evidence> seen = Stream.concat(
+                        Stream.ofNullable(running.shown().get(key)), shop.sights().evidence(key).stream())
+                .toList();
         if (seen.isEmpty()) {
             throw refusal("There's nothing like that to pin. Open it again.");
         }
-        List<Signal> signals =
-                drill.signals().stream()
-                        .filter(signal -> seen.stream().anyMatch(signal::isShownBy))
-                        .toList();
-        String visible =
-                signals.stream()
-                        .filter(Signal::decides)
-                        .flatMap(signal -> signal.when().stream())
-                        .filter(clue ->
-                                seen.stream().anyMatch(each -> clue.foundIn(each).isPresent()))
-                        .flatMap(clue -> shop.sighting(clue).stream())
-                        .map(LiveShop.Sighting::second)
-                        .min(Integer::compare)
-                        .map(String::valueOf)
-                        .orElse("");
+        List<Signal> signals = drill.signals().stream()
+                .filter(signal -> seen.stream().anyMatch(signal::isShownBy))
+                .toList();
+        String visible = signals.stream()
+                .filter(Signal::decides)
+                .flatMap(signal -> signal.when().stream())
+                .filter(clue ->
+                        seen.stream().anyMatch(each -> clue.foundIn(each).isPresent()))
+                .flatMap(clue -> shop.sighting(clue).stream())
+                .map(LiveShop.Sighting::second)
+                .min(Integer::compare)
+                .map(String::valueOf)
+                .orElse("");
         String first = firstLogged(shop, key);
         synchronized (running) {
             List<Entry> pins = shift().pins();
@@ -159,8 +151,7 @@ record OnCall(Drill drill, RunningShop running) {
                 return;
             }
             if (pins.size() >= Shift.PINS_MAX) {
-                throw refusal(
-                        "You can keep " + Shift.PINS_MAX + " pins. Remove one that proves less.");
+                throw refusal("You can keep " + Shift.PINS_MAX + " pins. Remove one that proves less.");
             }
             String ids = signals.stream().map(Signal::id).collect(Collectors.joining(" "));
             running.add(
@@ -197,11 +188,8 @@ record OnCall(Drill drill, RunningShop running) {
     /// @param about the words of journeys, or `nothing`; may be empty
     /// @param next minutes until the next update; may be empty
     void tell(String text, List<String> about, String next) {
-        List<String> known =
-                Stream.concat(
-                                Journey.OF_CUSTOMERS.stream().map(Journey::word),
-                                Stream.of("nothing"))
-                        .toList();
+        List<String> known = Stream.concat(Journey.OF_CUSTOMERS.stream().map(Journey::word), Stream.of("nothing"))
+                .toList();
         if (!known.containsAll(about)) {
             throw refusal("Say what's affected with " + Wording.either(known) + ".");
         }
@@ -209,17 +197,10 @@ record OnCall(Drill drill, RunningShop running) {
             throw refusal("Choose either “nothing” or what's affected, not both.");
         }
         String minutes = next.replaceFirst("(?<=\\d) ?m(in)?$", "");
-        if (!next.isEmpty()
-                && !(minutes.matches("[1-9]\\d{0,2}")
-                        && Integer.parseInt(minutes) <= NEXT_MINUTES_MAX)) {
-            throw refusal(
-                    "Promise the next update in 1 to "
-                            + NEXT_MINUTES_MAX
-                            + " minutes, such as 10m.");
+        if (!next.isEmpty() && !(minutes.matches("[1-9]\\d{0,2}") && Integer.parseInt(minutes) <= NEXT_MINUTES_MAX)) {
+            throw refusal("Promise the next update in 1 to " + NEXT_MINUTES_MAX + " minutes, such as 10m.");
         }
-        running.add(
-                Entry.Type.TELL,
-                Map.of("text", checked(text), "about", String.join(" ", about), "next", minutes));
+        running.add(Entry.Type.TELL, Map.of("text", checked(text), "about", String.join(" ", about), "next", minutes));
     }
 
     void note(String text) {

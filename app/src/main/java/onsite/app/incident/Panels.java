@@ -54,12 +54,8 @@ public final class Panels {
                         "Requests",
                         "",
                         Stream.concat(
-                                        Stream.of(
-                                                new Row(
-                                                        CLIENTS,
-                                                        "Clients",
-                                                        "who sends the requests",
-                                                        Optional.empty())),
+                                        Stream.of(new Row(
+                                                CLIENTS, "Clients", "who sends the requests", Optional.empty())),
                                         sights.routes().stream().map(this::route))
                                 .toList()),
                 new Panel(
@@ -68,11 +64,7 @@ public final class Panels {
                         "",
                         Stream.concat(
                                         sights.servers().stream()
-                                                .map(server ->
-                                                        server(
-                                                                server.name(),
-                                                                state(server),
-                                                                gauges)),
+                                                .map(server -> server(server.name(), state(server), gauges)),
                                         Stream.of(server(DATABASE, "", gauges)))
                                 .toList()),
                 new Panel(
@@ -81,12 +73,8 @@ public final class Panels {
                         "",
                         Stream.concat(
                                         sights.changes().stream().map(Panels::change),
-                                        Stream.of(
-                                                new Row(
-                                                        SWITCHES,
-                                                        "Feature switches",
-                                                        "what's on right now",
-                                                        Optional.empty())))
+                                        Stream.of(new Row(
+                                                SWITCHES, "Feature switches", "what's on right now", Optional.empty())))
                                 .toList()));
     }
 
@@ -95,17 +83,14 @@ public final class Panels {
     }
 
     private Row log(LogGroup group) {
-        String note =
-                Phrases.count(group.count(), "time", "times")
-                        + ", "
-                        + group.level().toLowerCase(Locale.ROOT).replace("warn", "warning")
-                        + " in "
-                        + group.service()
-                        + (group.code().isEmpty() ? "" : ", " + group.code());
-        var series =
-                new StripChart.Series(
-                        group.level().equals("ERROR") ? "lost" : "mild",
-                        Charts.values(group.perSecond(), 0));
+        String note = Phrases.count(group.count(), "time", "times")
+                + ", "
+                + group.level().toLowerCase(Locale.ROOT).replace("warn", "warning")
+                + " in "
+                + group.service()
+                + (group.code().isEmpty() ? "" : ", " + group.code());
+        var series = new StripChart.Series(
+                group.level().equals("ERROR") ? "lost" : "mild", Charts.values(group.perSecond(), 0));
         return row(group.evidence().key(), group.message(), note, StripChart.areas(now, 3, series));
     }
 
@@ -113,20 +98,14 @@ public final class Panels {
         int requests = recent(route.requests()).sum();
         int failures = recent(route.failures()).sum();
         int[] millis = recent(route.millis()).filter(it -> it > 0).sorted().toArray();
-        String note =
-                requests == 0
-                        ? "none in the last " + RECENT + " seconds"
-                        : String.format(
-                                        Locale.ROOT,
-                                        "%.1f a second",
-                                        (double) requests
-                                                / Math.clamp(route.requests().size(), 1, RECENT))
-                                + (millis.length == 0
-                                        ? ""
-                                        : ", about " + Closeups.millis(millis[millis.length / 2]))
-                                + (failures == 0
-                                        ? ""
-                                        : ", " + Math.round(100f * failures / requests) + "% fail");
+        String note = requests == 0
+                ? "none in the last " + RECENT + " seconds"
+                : String.format(
+                                Locale.ROOT,
+                                "%.1f a second",
+                                (double) requests / Math.clamp(route.requests().size(), 1, RECENT))
+                        + (millis.length == 0 ? "" : ", about " + Closeups.millis(millis[millis.length / 2]))
+                        + (failures == 0 ? "" : ", " + Math.round(100f * failures / requests) + "% fail");
         return row(
                 route.evidence().key(),
                 route.service() + ": " + route.name(),
@@ -158,17 +137,10 @@ public final class Panels {
     private Row server(String name, String state, List<Gauge> all) {
         return all.stream()
                 .filter(gauge -> gauge.server().equals(name))
-                .max(
-                        Comparator.comparingDouble(gauge ->
-                                gauge.limit()
-                                        .map(limit -> gauge.highest() / Math.max(1, limit))
-                                        .orElse(0.0)))
-                .map(gauge ->
-                        row(
-                                SERVER + name,
-                                name + state,
-                                Charts.reading(gauge),
-                                Charts.gauge(gauge, now)))
+                .max(Comparator.comparingDouble(gauge -> gauge.limit()
+                        .map(limit -> gauge.highest() / Math.max(1, limit))
+                        .orElse(0.0)))
+                .map(gauge -> row(SERVER + name, name + state, Charts.reading(gauge), Charts.gauge(gauge, now)))
                 .orElse(new Row(SERVER + name, name + state, "no metrics yet", Optional.empty()));
     }
 

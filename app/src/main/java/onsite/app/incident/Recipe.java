@@ -23,22 +23,20 @@ public record Recipe(String command, List<Way> atWork) {
 
     /// Looks for the longest part of the message that's the same in every line.
     static Recipe log(LogGroup group) {
-        String part =
-                HARMLESS.matcher(group.message())
-                        .results()
-                        .map(found -> found.group().strip())
-                        .max(Comparator.comparingInt(String::length))
-                        .orElse("level");
+        String part = HARMLESS.matcher(group.message())
+                .results()
+                .map(found -> found.group().strip())
+                .max(Comparator.comparingInt(String::length))
+                .orElse("level");
         return new Recipe(
                 "grep -hF '" + part + "' *.jsonl | jq .",
-                List.of(
-                        new Way(
-                                "Grafana Loki counts log lines with LogQL:",
-                                "sum(count_over_time({service_name=\""
-                                        + safe(group.service())
-                                        + "\"} |= \""
-                                        + part
-                                        + "\" [1m]))")));
+                List.of(new Way(
+                        "Grafana Loki counts log lines with LogQL:",
+                        "sum(count_over_time({service_name=\""
+                                + safe(group.service())
+                                + "\"} |= \""
+                                + part
+                                + "\" [1m]))")));
     }
 
     static Recipe trace(Trace trace) {
@@ -66,9 +64,7 @@ public record Recipe(String command, List<Way> atWork) {
                         + (route.service().equals("payments") ? "payments-1" : "balancer")
                         + ".jsonl",
                 List.of(
-                        new Way(
-                                "OpenTelemetry records requests in a histogram:",
-                                "http.server.request.duration"),
+                        new Way("OpenTelemetry records requests in a histogram:", "http.server.request.duration"),
                         new Way(
                                 "Failures per second in Prometheus:",
                                 "sum(rate(http_server_request_duration_seconds_count{"
@@ -84,10 +80,9 @@ public record Recipe(String command, List<Way> atWork) {
     static Recipe clients() {
         return new Recipe(
                 "jq -r '.\"client.address\" // empty' balancer.jsonl | sort | uniq -c | sort -rn | head",
-                List.of(
-                        new Way(
-                                "Addresses make bad labels in Prometheus, because each one would be a new time series. Count them in the logs, such as with Grafana Loki:",
-                                "topk(5, sum by (client_address) (count_over_time({service_name=\"catalog\"} | json [1m])))")));
+                List.of(new Way(
+                        "Addresses make bad labels in Prometheus, because each one would be a new time series. Count them in the logs, such as with Grafana Loki:",
+                        "topk(5, sum by (client_address) (count_over_time({service_name=\"catalog\"} | json [1m])))")));
     }
 
     static Recipe gauges(String server) {
@@ -104,8 +99,6 @@ public record Recipe(String command, List<Way> atWork) {
 
     /// The shop's servers are in a sandbox, where `jcmd` can't reach them.
     static Recipe jcmd(String command) {
-        return new Recipe(
-                "",
-                List.of(new Way("On a server, the JDK prints this with:", "jcmd PID " + command)));
+        return new Recipe("", List.of(new Way("On a server, the JDK prints this with:", "jcmd PID " + command)));
     }
 }

@@ -63,11 +63,7 @@ final class RunningShop {
         } catch (InterruptedException _) {
             end(Entry.Ending.INTERRUPTED, "");
         } catch (ShopException e) {
-            end(
-                    e.reason() == ShopException.Reason.BUSY
-                            ? Entry.Ending.BUSY
-                            : Entry.Ending.BROKEN,
-                    e.sentence());
+            end(e.reason() == ShopException.Reason.BUSY ? Entry.Ending.BUSY : Entry.Ending.BROKEN, e.sentence());
         } catch (RuntimeException e) {
             log.error("a shop failed", e);
             end(Entry.Ending.BROKEN, "The shop failed: " + e.getMessage());
@@ -105,10 +101,7 @@ final class RunningShop {
     }
 
     private Entry unstored(List<Second> all) {
-        return new Entry(
-                Entry.Type.SECONDS,
-                all.size(),
-                Map.of("text", Impact.text(all.subList(stored, all.size()))));
+        return new Entry(Entry.Type.SECONDS, all.size(), Map.of("text", Impact.text(all.subList(stored, all.size()))));
     }
 
     private void storeSeconds() {

@@ -54,8 +54,7 @@ public final class RunningShops implements AutoCloseable {
     }
 
     /// @param shopsMax more would slow each other down, and spoil what people measure
-    public static RunningShops ofGroup(
-            SharedWorkshop shared, Path folder, int shopsMax, Clock clock) {
+    public static RunningShops ofGroup(SharedWorkshop shared, Path folder, int shopsMax, Clock clock) {
         return new RunningShops(shared, folder, Optional.of(new Sharing(shopsMax, clock)));
     }
 
@@ -86,16 +85,18 @@ public final class RunningShops implements AutoCloseable {
                         409,
                         "A shop is already running",
                         "You can only run one shop at a time. End "
-                                + of(person).map(shop -> shop.attempt().exercise()).orElse("it")
+                                + of(person)
+                                        .map(shop -> shop.attempt().exercise())
+                                        .orElse("it")
                                 + " first.");
             }
-            long running = latest.values().stream().filter(shop -> !shop.hasEnded()).count();
+            long running =
+                    latest.values().stream().filter(shop -> !shop.hasEnded()).count();
             if (sharing.filter(it -> running >= it.shopsMax()).isPresent()) {
                 throw new Refusal(
                         409,
                         "No room for another shop",
-                        "Others are using all the shops that this server can run. Try again in a"
-                                + " few minutes.");
+                        "Others are using all the shops that this server can run. Try again in a" + " few minutes.");
             }
             discardOldLogs();
             Logbook.Attempt attempt = begin.get();
@@ -114,19 +115,14 @@ public final class RunningShops implements AutoCloseable {
     }
 
     private void discardOldLogs() {
-        List<String> used =
-                latest.values().stream()
-                        .filter(shop -> !shop.hasEnded())
-                        .map(shop -> shop.attempt().id().text())
-                        .toList();
+        List<String> used = latest.values().stream()
+                .filter(shop -> !shop.hasEnded())
+                .map(shop -> shop.attempt().id().text())
+                .toList();
         try (Stream<Path> all = Files.list(Files.createDirectories(folder))) {
-            all.filter(each -> !used.contains(each.getFileName().toString()))
-                    .forEach(BuildFolder::discard);
+            all.filter(each -> !used.contains(each.getFileName().toString())).forEach(BuildFolder::discard);
         } catch (IOException e) {
-            throw new Refusal(
-                    500,
-                    "No room for the shop",
-                    "Onsite can't use " + folder + ": " + e.getMessage() + ".");
+            throw new Refusal(500, "No room for the shop", "Onsite can't use " + folder + ": " + e.getMessage() + ".");
         }
     }
 

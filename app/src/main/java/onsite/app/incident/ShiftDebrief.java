@@ -30,8 +30,7 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
     /// A part of the postmortem that the candidate writes.
     ///
     /// @param doubts what the check of facts found in it
-    public record Part(
-            String field, String label, String asks, String text, List<FactCheck.Doubt> doubts) {}
+    public record Part(String field, String label, String asks, String text, List<FactCheck.Doubt> doubts) {}
 
     /// One of the numbers beside the table.
     public record Figure(String value, String label) {}
@@ -54,25 +53,22 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
             case HELD -> "Nothing went wrong in the last minute.";
             case STOPPED -> "";
             case LEFT ->
-                    "Onsite ended the shop, because it was left alone or had run for an hour. Everything you did is saved.";
-            case INTERRUPTED ->
-                    "Onsite stopped during your shift, and the shop with it. Everything you did is saved.";
+                "Onsite ended the shop, because it was left alone or had run for an hour. Everything you did is saved.";
+            case INTERRUPTED -> "Onsite stopped during your shift, and the shop with it. Everything you did is saved.";
             case BUSY, BROKEN ->
-                    shift.last(Entry.Type.END).map(Entry::text).orElse("")
-                            + " Everything you did is saved.";
+                shift.last(Entry.Type.END).map(Entry::text).orElse("") + " Everything you did is saved.";
         };
     }
 
     /// The rating and its reason.
     public String rating() {
         Standing standing = findings.standing();
-        String plan =
-                switch (standing.level()) {
-                    case AGAIN -> "as not solved";
-                    case HARD -> "as partly solved";
-                    case GOOD -> "as solved";
-                    case EASY -> "as solved with ease";
-                };
+        String plan = switch (standing.level()) {
+            case AGAIN -> "as not solved";
+            case HARD -> "as partly solved";
+            case GOOD -> "as solved";
+            case EASY -> "as solved with ease";
+        };
         return findings.counts()
                 ? standing.reason() + " Your plan counts it " + plan + "."
                 : (ending(shift()) + " This attempt doesn't count.").strip();
@@ -84,10 +80,9 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
         findings.knew().ifPresent(at -> moments.add(new StripChart.Moment(at, "You knew", false)));
         for (Move move : findings.moves()) {
             boolean fix = move.outcome() == Move.Outcome.FIXED;
-            String label =
-                    fix || findings.moves().size() <= LABELS_MAX
-                            ? Words.capital(Phrases.brief(move.deed().action()))
-                            : "";
+            String label = fix || findings.moves().size() <= LABELS_MAX
+                    ? Words.capital(Phrases.brief(move.deed().action()))
+                    : "";
             moments.add(new StripChart.Moment(move.deed().began(), label, !fix));
         }
         moments.sort(Comparator.comparingInt(StripChart.Moment::second));
@@ -106,15 +101,13 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
 
     public List<Figure> figures() {
         return Stream.of(
-                        shift().acknowledged()
-                                .map(at -> new Figure(time(at), "until you acknowledged")),
+                        shift().acknowledged().map(at -> new Figure(time(at), "until you acknowledged")),
                         findings.recovered()
-                                .map(at ->
-                                        new Figure(
-                                                time(at),
-                                                shift().watched() == Journey.CHECK
-                                                        ? "until the checks passed"
-                                                        : "until customers were fine")),
+                                .map(at -> new Figure(
+                                        time(at),
+                                        shift().watched() == Journey.CHECK
+                                                ? "until the checks passed"
+                                                : "until customers were fine")),
                         findings.repaired()
                                 .filter(at -> at >= shift().paged().orElse(Integer.MAX_VALUE))
                                 .map(at -> new Figure(time(at), "until the cause was gone")))
@@ -126,48 +119,37 @@ public record ShiftDebrief(Findings findings, String address, Optional<NextStep>
         return List.of(
                 part("cause", "Cause", "What went wrong, and why? Blame the system, not a person."),
                 part("response", "Response", "What did you do, and what would you do differently?"),
-                part(
-                        "changes",
-                        "Changes",
-                        "What would prevent it, detect it sooner, and limit the damage?"));
+                part("changes", "Changes", "What would prevent it, detect it sooner, and limit the damage?"));
     }
 
     private Part part(String field, String label, String asks) {
-        String text = shift().last(Entry.Type.POSTMORTEM).map(entry -> entry.get(field)).orElse("");
+        String text = shift().last(Entry.Type.POSTMORTEM)
+                .map(entry -> entry.get(field))
+                .orElse("");
         return new Part(field, label, asks, text, new FactCheck(findings).doubts(text));
     }
 
     /// The author's ideas for the postmortem.
     public List<Html> ours() {
         Drill.Postmortem ours = drill().postmortem();
-        return Stream.of(
-                        "**Prevent:** " + ours.prevent(),
-                        "**Detect:** " + ours.notice(),
-                        "**Limit:** " + ours.limit())
+        return Stream.of("**Prevent:** " + ours.prevent(), "**Detect:** " + ours.notice(), "**Limit:** " + ours.limit())
                 .map(text -> Markdown.render(text))
                 .toList();
     }
 
     public String markdown() {
-        var text =
-                new StringBuilder(
-                        "# "
-                                + drill().name()
-                                + "\n\n## Impact\n\n"
-                                + findings.impact()
-                                + "\n\n## Timeline\n\n");
-        steps().forEach(step ->
-                text.append("- ")
-                        .append(shift().clock(step.second()))
-                        .append(' ')
-                        .append(step.what().replaceFirst("^You ", "I "))
-                        .append('\n'));
-        parts().forEach(part ->
-                text.append("\n## ")
-                        .append(part.label())
-                        .append("\n\n")
-                        .append(part.text())
-                        .append('\n'));
+        var text = new StringBuilder(
+                "# " + drill().name() + "\n\n## Impact\n\n" + findings.impact() + "\n\n## Timeline\n\n");
+        steps().forEach(step -> text.append("- ")
+                .append(shift().clock(step.second()))
+                .append(' ')
+                .append(step.what().replaceFirst("^You ", "I "))
+                .append('\n'));
+        parts().forEach(part -> text.append("\n## ")
+                .append(part.label())
+                .append("\n\n")
+                .append(part.text())
+                .append('\n'));
         return text.toString();
     }
 }

@@ -27,8 +27,7 @@ final class ShiftRoutes implements Routes {
 
     private static final int POSTMORTEM_CHARACTERS_MAX = 4_000;
     private static final Pattern READS =
-            Pattern.compile(
-                    "(?is)(select|explain|pragma|with\\b(?!.*\\b(insert|update|delete|replace)\\b))\\b.*");
+            Pattern.compile("(?is)(select|explain|pragma|with\\b(?!.*\\b(insert|update|delete|replace)\\b))\\b.*");
 
     private final Function<Context, Desk> desks;
 
@@ -40,77 +39,49 @@ final class ShiftRoutes implements Routes {
     public void addTo(RoutesConfig routes) {
         during(routes, "acknowledge", (call, _) -> call.acknowledge());
         during(routes, "do", ShiftRoutes::act);
-        during(
-                routes,
-                "pin",
-                (call, context) ->
-                        call.pin(Objects.requireNonNullElse(context.formParam("key"), "")));
+        during(routes, "pin", (call, context) -> call.pin(Objects.requireNonNullElse(context.formParam("key"), "")));
         during(
                 routes,
                 "unpin",
-                (call, context) ->
-                        call.unpin(Objects.requireNonNullElse(context.formParam("key"), "")));
+                (call, context) -> call.unpin(Objects.requireNonNullElse(context.formParam("key"), "")));
         during(routes, "tell", ShiftRoutes::tell);
         during(routes, "note", (call, context) -> call.note(Forms.field(context, "text")));
         during(routes, "over", (call, _) -> call.callOver());
         during(routes, "end", (call, _) -> call.running().end(Entry.Ending.STOPPED, ""));
         routes.get(
                 DrillPages.ATTEMPT + "/open",
-                context ->
-                        look(
-                                context,
-                                closeups ->
-                                        closeups.open(
-                                                Objects.requireNonNullElse(
-                                                        context.queryParam("key"), ""))));
+                context -> look(
+                        context, closeups -> closeups.open(Objects.requireNonNullElse(context.queryParam("key"), ""))));
         routes.post(
                 DrillPages.ATTEMPT + "/open",
                 context -> look(context, closeups -> closeups.open(Forms.field(context, "key"))));
         routes.post(
                 DrillPages.ATTEMPT + "/search",
                 context ->
-                        look(
-                                context,
-                                closeups ->
-                                        closeups.search(
-                                                Forms.text(
-                                                        context, "text", OnCall.CHARACTERS_MAX))));
+                        look(context, closeups -> closeups.search(Forms.text(context, "text", OnCall.CHARACTERS_MAX))));
         routes.post(
                 DrillPages.ATTEMPT + "/sql",
                 context ->
-                        look(
-                                context,
-                                closeups ->
-                                        closeups.sql(
-                                                OnCall.parse(
-                                                        "run " + Forms.field(context, "text")))));
+                        look(context, closeups -> closeups.sql(OnCall.parse("run " + Forms.field(context, "text")))));
         routes.post(DrillPages.ATTEMPT + "/cause", this::cause);
         routes.post(DrillPages.ATTEMPT + "/postmortem", this::postmortem);
     }
 
     /// Empty unless the address names the shift that's running.
     static Optional<OnCall> onCall(Desk desk, Context context) {
-        return desk.onCall()
-                .filter(call ->
-                        call.running().attempt().id().text().equals(context.pathParam("id")));
+        return desk.onCall().filter(call -> call.running().attempt().id().text().equals(context.pathParam("id")));
     }
 
     /// After the shift, these only lead to its page.
     private void during(RoutesConfig routes, String name, BiConsumer<OnCall, Context> action) {
-        routes.post(
-                DrillPages.ATTEMPT + "/" + name,
-                context -> {
-                    Desk desk = desks.apply(context);
-                    Optional<OnCall> call = onCall(desk, context);
-                    call.ifPresent(it -> action.accept(it, context));
-                    Logbook.Attempt attempt =
-                            call.map(it -> it.running().attempt())
-                                    .orElseGet(() ->
-                                            desk.attempt(
-                                                    desk.drill(context.pathParam("slug")),
-                                                    context.pathParam("id")));
-                    context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
-                });
+        routes.post(DrillPages.ATTEMPT + "/" + name, context -> {
+            Desk desk = desks.apply(context);
+            Optional<OnCall> call = onCall(desk, context);
+            call.ifPresent(it -> action.accept(it, context));
+            Logbook.Attempt attempt = call.map(it -> it.running().attempt())
+                    .orElseGet(() -> desk.attempt(desk.drill(context.pathParam("slug")), context.pathParam("id")));
+            context.redirect(attempt.address(), HttpStatus.SEE_OTHER);
+        });
     }
 
     static Action action(Context context) {
@@ -124,8 +95,7 @@ final class ShiftRoutes implements Routes {
     private static void act(OnCall call, Context context) {
         Action action = action(context);
         if (onlyReads(action)) {
-            throw OnCall.refusal(
-                    "That statement only reads. Run it in the SQL tab to see its rows.");
+            throw OnCall.refusal("That statement only reads. Run it in the SQL tab to see its rows.");
         }
         var _ = call.act(action);
     }
@@ -140,18 +110,11 @@ final class ShiftRoutes implements Routes {
 
     private void look(Context context, Function<Closeups, List<Closeup>> look) {
         Desk desk = desks.apply(context);
-        OnCall call =
-                onCall(desk, context)
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        409,
-                                        "The shop has ended",
-                                        "This shop isn't running anymore."));
+        OnCall call = onCall(desk, context)
+                .orElseThrow(() -> new Refusal(409, "The shop has ended", "This shop isn't running anymore."));
         List<Closeup> parts = OnCall.asked(() -> look.apply(new Closeups(call)));
         parts.forEach(part ->
-                part.evidence()
-                        .ifPresent(
-                                evidence -> call.running().shown().put(evidence.key(), evidence)));
+                part.evidence().ifPresent(evidence -> call.running().shown().put(evidence.key(), evidence)));
         desk.house()
                 .show(
                         context,
@@ -196,17 +159,9 @@ final class ShiftRoutes implements Routes {
                     Chrome.Section.PRACTICE,
                     new CauseView(shift, attempt.address(), ShiftDebrief.ending(shift)));
         } else {
-            var view =
-                    new ShiftDebrief(
-                            new Findings(shift),
-                            attempt.address(),
-                            desk.visit().next(Incidents.id(drill)));
-            house.show(
-                    context,
-                    "incident/debrief",
-                    "Debrief: " + drill.name(),
-                    Chrome.Section.PRACTICE,
-                    view);
+            var view = new ShiftDebrief(
+                    new Findings(shift), attempt.address(), desk.visit().next(Incidents.id(drill)));
+            house.show(context, "incident/debrief", "Debrief: " + drill.name(), Chrome.Section.PRACTICE, view);
         }
     }
 
@@ -222,16 +177,12 @@ final class ShiftRoutes implements Routes {
 
     private void postmortem(Context context) {
         Desk desk = desks.apply(context);
-        Logbook.Attempt attempt =
-                desk.attempt(desk.drill(context.pathParam("slug")), context.pathParam("id"));
+        Logbook.Attempt attempt = desk.attempt(desk.drill(context.pathParam("slug")), context.pathParam("id"));
         if (attempt.isTalk() || !attempt.has(Entry.Type.CAUSE)) {
             throw new Refusal(409, "Not yet", "Name the cause before you write the postmortem.");
         }
         Map<String, String> fields =
-                Forms.typed(
-                        context,
-                        List.of("cause", "response", "changes"),
-                        POSTMORTEM_CHARACTERS_MAX);
+                Forms.typed(context, List.of("cause", "response", "changes"), POSTMORTEM_CHARACTERS_MAX);
         desk.logbook()
                 .add(
                         attempt,

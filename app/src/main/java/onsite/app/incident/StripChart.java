@@ -60,9 +60,8 @@ public record StripChart(int columns, List<Shape> shapes, List<Mark> marks) {
     /// @param values NaN where nothing was measured, which leaves a gap
     static StripChart line(int seconds, double least, IntToDoubleFunction values) {
         double[] columns = columns(seconds, values);
-        double top =
-                Math.max(
-                        least, Arrays.stream(columns).filter(Double::isFinite).max().orElse(least));
+        double top = Math.max(
+                least, Arrays.stream(columns).filter(Double::isFinite).max().orElse(least));
         var path = new StringBuilder();
         for (int i = 0; i < columns.length; i++) {
             if (Double.isFinite(columns[i])) {
@@ -71,19 +70,17 @@ public record StripChart(int columns, List<Shape> shapes, List<Mark> marks) {
                 path.append(joined ? "L" : "M").append(i).append(' ').append(y).append("h1");
             }
         }
-        return new StripChart(
-                columns.length, List.of(new Shape("real", path.toString())), List.of());
+        return new StripChart(columns.length, List.of(new Shape("real", path.toString())), List.of());
     }
 
     private static double[] columns(int seconds, IntToDoubleFunction values) {
         int count = Math.clamp(seconds, 1, COLUMNS_MAX);
         return IntStream.range(0, count)
-                .mapToDouble(i ->
-                        IntStream.range(i * seconds / count, (i + 1) * seconds / count)
-                                .mapToDouble(values)
-                                .filter(Double::isFinite)
-                                .average()
-                                .orElse(Double.NaN))
+                .mapToDouble(i -> IntStream.range(i * seconds / count, (i + 1) * seconds / count)
+                        .mapToDouble(values)
+                        .filter(Double::isFinite)
+                        .average()
+                        .orElse(Double.NaN))
                 .toArray();
     }
 

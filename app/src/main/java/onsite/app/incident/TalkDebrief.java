@@ -20,8 +20,7 @@ import onsite.incident.shift.Standing;
 ///
 /// @param start the address of the drill
 /// @param onward where a mock interview goes on
-public record TalkDebrief(
-        Conversation talk, String start, Optional<String> onward, Optional<NextStep> next) {
+public record TalkDebrief(Conversation talk, String start, Optional<String> onward, Optional<NextStep> next) {
 
     static String subject(Drill drill) {
         return drill.name() + ", incident interview";
@@ -32,7 +31,8 @@ public record TalkDebrief(
         int asked = talk.decisive(true).size();
         int all = asked + talk.decisive(false).size();
         Diagnosis diagnosis = talk.diagnosis();
-        List<String> wasted = talk.wasted().stream().map(Action::words).distinct().toList();
+        List<String> wasted =
+                talk.wasted().stream().map(Action::words).distinct().toList();
         // One reasonable try that fails costs nothing.
         int care = Math.max(0, 3 - 2 * standing.harmful() - Math.max(0, standing.wasted() - 1));
         return List.of(
@@ -104,9 +104,7 @@ public record TalkDebrief(
     }
 
     String headline() {
-        return talk.counts()
-                ? talk.standing().reason()
-                : "You ended it before you found anything out.";
+        return talk.counts() ? talk.standing().reason() : "You ended it before you found anything out.";
     }
 
     public DebriefView shared() {
@@ -117,25 +115,15 @@ public record TalkDebrief(
                 talk.decisive(false).stream()
                         .findFirst()
                         .filter(_ -> !flawless)
-                        .map(signal ->
-                                new DebriefView.Weakest(
-                                        "",
-                                        "",
-                                        "Ask: “"
-                                                + signal.asks().getFirst()
-                                                + "” "
-                                                + signal.says())),
+                        .map(signal -> new DebriefView.Weakest(
+                                "", "", "Ask: “" + signal.asks().getFirst() + "” " + signal.says())),
                 DebriefView.result(points(), vote()),
-                isWithheld()
-                        ? "A yes also takes " + lack() + "."
-                        : Score.withheld(points(), talk.lacks()),
-                DebriefView.guess(
-                        talk.last(Entry.Type.GUESS).flatMap(entry -> Grade.of(entry.get("guess")))),
+                isWithheld() ? "A yes also takes " + lack() + "." : Score.withheld(points(), talk.lacks()),
+                DebriefView.guess(talk.last(Entry.Type.GUESS).flatMap(entry -> Grade.of(entry.get("guess")))),
                 rows(),
-                List.of(
-                        new DebriefView.Link(
-                                "Do it with a running shop",
-                                start,
-                                Words.minutes(talk.drill().minutes()))));
+                List.of(new DebriefView.Link(
+                        "Do it with a running shop",
+                        start,
+                        Words.minutes(talk.drill().minutes()))));
     }
 }

@@ -36,9 +36,8 @@ final class TalkRoutes implements Routes {
 
     private static final String PATH = DrillPages.ATTEMPT + "/talk/";
     private static final int CHARACTERS_MAX = 2_000;
-    private static final Pattern OPENING =
-            Pattern.compile(
-                    "(?i)^(?:(?:ok|okay|first|then|now|so),? )*(?:i['’]d|i['’]ll|i would|i will|let['’]s|we should|i|we) ");
+    private static final Pattern OPENING = Pattern.compile(
+            "(?i)^(?:(?:ok|okay|first|then|now|so),? )*(?:i['’]d|i['’]ll|i would|i will|let['’]s|we should|i|we) ");
 
     private final Function<Context, Desk> desks;
 
@@ -53,13 +52,9 @@ final class TalkRoutes implements Routes {
         }
 
         Held add(Entry.Type type, Map<String, String> fields) {
-            int second =
-                    Math.clamp(
-                            Duration.between(attempt.at(), desk.house().now()).toSeconds(),
-                            0,
-                            999_999);
-            return new Held(
-                    desk, drill, desk.logbook().add(attempt, new Entry(type, second, fields)));
+            int second = Math.clamp(
+                    Duration.between(attempt.at(), desk.house().now()).toSeconds(), 0, 999_999);
+            return new Held(desk, drill, desk.logbook().add(attempt, new Entry(type, second, fields)));
         }
     }
 
@@ -79,18 +74,15 @@ final class TalkRoutes implements Routes {
                 routes,
                 "do",
                 open,
-                (held, context) ->
-                        held.add(
-                                Entry.Type.ACTION,
-                                Map.of("text", ShiftRoutes.action(context).words())));
+                (held, context) -> held.add(
+                        Entry.Type.ACTION,
+                        Map.of("text", ShiftRoutes.action(context).words())));
         post(
                 routes,
                 "cause",
                 open,
                 (held, context) ->
-                        held.add(
-                                Entry.Type.CAUSE,
-                                Desk.cause(held.drill(), field -> Forms.field(context, field))));
+                        held.add(Entry.Type.CAUSE, Desk.cause(held.drill(), field -> Forms.field(context, field))));
         post(routes, "end", talk -> !talk.isOver(), (held, _) -> end(held));
         post(
                 routes,
@@ -100,21 +92,16 @@ final class TalkRoutes implements Routes {
     }
 
     private void post(
-            RoutesConfig routes,
-            String name,
-            Predicate<Conversation> allowed,
-            BiConsumer<Held, Context> action) {
-        routes.post(
-                PATH + name,
-                context -> {
-                    Desk desk = desks.apply(context);
-                    Drill drill = desk.drill(context.pathParam("slug"));
-                    var held = new Held(desk, drill, desk.attempt(drill, context.pathParam("id")));
-                    if (held.attempt().isTalk() && allowed.test(held.talk())) {
-                        action.accept(held, context);
-                    }
-                    context.redirect(held.attempt().address(), HttpStatus.SEE_OTHER);
-                });
+            RoutesConfig routes, String name, Predicate<Conversation> allowed, BiConsumer<Held, Context> action) {
+        routes.post(PATH + name, context -> {
+            Desk desk = desks.apply(context);
+            Drill drill = desk.drill(context.pathParam("slug"));
+            var held = new Held(desk, drill, desk.attempt(drill, context.pathParam("id")));
+            if (held.attempt().isTalk() && allowed.test(held.talk())) {
+                action.accept(held, context);
+            }
+            context.redirect(held.attempt().address(), HttpStatus.SEE_OTHER);
+        });
     }
 
     /// Only exact words carry out an action. If they come close, the interviewer asks back.
@@ -125,14 +112,10 @@ final class TalkRoutes implements Routes {
             return;
         }
         String order = OPENING.matcher(text).replaceFirst("").replaceFirst("[.!]$", "");
-        Optional<Action> action =
-                new Entry(Entry.Type.ACTION, 0, Map.of("text", order))
-                        .action()
-                        .filter(it ->
-                                it.verb() != Verb.RUN
-                                        || it.target()
-                                                .matches(
-                                                        "(?is)(create|update|delete|insert|alter|drop)\\b.*"));
+        Optional<Action> action = new Entry(Entry.Type.ACTION, 0, Map.of("text", order))
+                .action()
+                .filter(it -> it.verb() != Verb.RUN
+                        || it.target().matches("(?is)(create|update|delete|insert|alter|drop)\\b.*"));
         if (action.isPresent()) {
             held.add(Entry.Type.ACTION, Map.of("text", action.get().words()));
         } else {
@@ -142,10 +125,9 @@ final class TalkRoutes implements Routes {
 
     private static Map<String, String> understood(Held held, String text) {
         List<Signal> signals = held.drill().signals();
-        Optional<Signal> exact =
-                signals.stream()
-                        .filter(signal -> signal.asks().stream().anyMatch(text::equalsIgnoreCase))
-                        .findFirst();
+        Optional<Signal> exact = signals.stream()
+                .filter(signal -> signal.asks().stream().anyMatch(text::equalsIgnoreCase))
+                .findFirst();
         if (exact.isPresent()) {
             return Map.of("text", text, "signal", exact.get().id());
         }
@@ -161,66 +143,58 @@ final class TalkRoutes implements Routes {
         if (!text.contains("?")) {
             held.drill()
                     .remedies()
-                    .forEach(remedy ->
-                            known.put(
-                                    known.size(),
-                                    new Interview.Question(
-                                            "I'd " + remedy.action().words() + ".",
-                                            "",
-                                            List.of())));
+                    .forEach(remedy -> known.put(
+                            known.size(),
+                            new Interview.Question("I'd " + remedy.action().words() + ".", "", List.of())));
         }
         var meant = held.desk().house().understanding().meant(text, known);
         if (meant.sure() && meant.questions().getFirst() < signals.size()) {
-            return Map.of("text", text, "signal", signals.get(meant.questions().getFirst()).id());
+            return Map.of(
+                    "text",
+                    text,
+                    "signal",
+                    signals.get(meant.questions().getFirst()).id());
         }
         return Map.of(
                 "text",
                 text,
                 "maybe",
                 meant.questions().stream()
-                        .map(number ->
-                                Objects.requireNonNull(known.get(number))
-                                        .question()
-                                        .replace('\n', ' '))
+                        .map(number -> Objects.requireNonNull(known.get(number))
+                                .question()
+                                .replace('\n', ' '))
                         .collect(Collectors.joining("\n")));
     }
 
     private static void end(Held before) {
-        before.desk()
-                .visit()
-                .journal()
-                .together(() -> {
-                    Held held =
-                            before.add(Entry.Type.END, Map.of("why", Entry.Ending.STOPPED.id()));
-                    var marks =
-                            new TalkDebrief(held.talk(), "", Optional.empty(), Optional.empty());
-                    held.desk()
-                            .rooms()
-                            .leave(
-                                    held.round(),
-                                    held.attempt().address(),
-                                    new RoundItem.Result(
-                                            marks.points(), marks.vote(), marks.headline()));
-                    if (held.talk().counts()) {
-                        Standing standing = held.talk().standing();
-                        held.desk()
-                                .logbook()
-                                .rate(
-                                        held.attempt(),
-                                        Incidents.id(held.drill()),
-                                        standing.level(),
-                                        standing.reason(),
-                                        Math.min(
-                                                held.attempt().entries().getLast().second(),
-                                                120 * held.drill().minutes()));
-                    }
-                });
+        before.desk().visit().journal().together(() -> {
+            Held held = before.add(Entry.Type.END, Map.of("why", Entry.Ending.STOPPED.id()));
+            var marks = new TalkDebrief(held.talk(), "", Optional.empty(), Optional.empty());
+            held.desk()
+                    .rooms()
+                    .leave(
+                            held.round(),
+                            held.attempt().address(),
+                            new RoundItem.Result(marks.points(), marks.vote(), marks.headline()));
+            if (held.talk().counts()) {
+                Standing standing = held.talk().standing();
+                held.desk()
+                        .logbook()
+                        .rate(
+                                held.attempt(),
+                                Incidents.id(held.drill()),
+                                standing.level(),
+                                standing.reason(),
+                                Math.min(
+                                        held.attempt().entries().getLast().second(),
+                                        120 * held.drill().minutes()));
+            }
+        });
     }
 
     private static void guess(Held held, Context context) {
-        Grade guess =
-                Grade.of(Forms.field(context, "guess"))
-                        .orElseThrow(() -> OnCall.refusal("Choose one of the four grades."));
+        Grade guess = Grade.of(Forms.field(context, "guess"))
+                .orElseThrow(() -> OnCall.refusal("Choose one of the four grades."));
         held.add(Entry.Type.GUESS, Map.of("guess", guess.id()));
         held.desk().rooms().guessed(held.round(), guess);
     }
@@ -243,15 +217,13 @@ final class TalkRoutes implements Routes {
                     "rounds/guess",
                     title,
                     Chrome.Section.MOCK,
-                    GuessView.hiring(
-                            TalkDebrief.subject(drill), attempt.address() + "/talk/guess"));
+                    GuessView.hiring(TalkDebrief.subject(drill), attempt.address() + "/talk/guess"));
         } else {
-            var view =
-                    new TalkDebrief(
-                            talk,
-                            Exercises.address(Incidents.id(drill)),
-                            desk.rooms().onward(held.round()),
-                            desk.visit().next(Incidents.id(drill)));
+            var view = new TalkDebrief(
+                    talk,
+                    Exercises.address(Incidents.id(drill)),
+                    desk.rooms().onward(held.round()),
+                    desk.visit().next(Incidents.id(drill)));
             house.show(context, "incident/talked", title, Chrome.Section.MOCK, view);
         }
     }

@@ -47,8 +47,7 @@ final class ClientLines {
                 returning.add(asked.method());
             }
         }
-        turns.forEach(
-                turn -> of(turn).ifPresent(it -> reached.putIfAbsent(it.address(), turn.at())));
+        turns.forEach(turn -> of(turn).ifPresent(it -> reached.putIfAbsent(it.address(), turn.at())));
     }
 
     /// The request that causes a turn.
@@ -63,10 +62,7 @@ final class ClientLines {
         var due = new ArrayList<Due>();
         for (Asked asked : replay.requests()) {
             if (reached.getOrDefault(asked.address(), Storyline.NEVER) > asked.start() + 1) {
-                due.add(
-                        new Due(
-                                asked.start(),
-                                () -> begin(asked, storyline.add(asked.start(), "ask"), ".")));
+                due.add(new Due(asked.start(), () -> begin(asked, storyline.add(asked.start(), "ask"), ".")));
             }
             if (!isHeardAtOnce(asked)) {
                 due.add(new Due(asked.end(), () -> end(asked)));
@@ -79,11 +75,9 @@ final class ClientLines {
     private boolean isHeardAtOnce(Asked asked) {
         return replay.events().stream()
                 .filter(it -> it.at() == asked.end() && it.target().equals(asked.address()))
-                .anyMatch(it ->
-                        it.kind() == Event.Kind.REPLY
-                                ? asked.outcome() == Outcome.OK
-                                : it.kind() == Event.Kind.REFUSE
-                                        && asked.outcome() == Outcome.REFUSED);
+                .anyMatch(it -> it.kind() == Event.Kind.REPLY
+                        ? asked.outcome() == Outcome.OK
+                        : it.kind() == Event.Kind.REFUSE && asked.outcome() == Outcome.REFUSED);
     }
 
     private static Sentence call(Asked asked) {
@@ -99,21 +93,14 @@ final class ClientLines {
     }
 
     private void begin(Asked asked, Line line, String ending) {
-        line.say(
-                Sentence.of(
-                        "Client {} sends {} to {}{}",
-                        asked.client(),
-                        call(asked),
-                        asked.server(),
-                        ending));
+        line.say(Sentence.of("Client {} sends {} to {}{}", asked.client(), call(asked), asked.server(), ending));
         line.weigh(weight(asked)).requests++;
         await(asked, asked.server(), line);
     }
 
     private void await(Asked asked, String server, Line line) {
         if (!server.equals(servers.put(asked.address(), server))) {
-            line.marks.add(
-                    new Mark(server, Text.cut(asked.method(), LABEL_MAX + 2), Mark.Kind.USUAL));
+            line.marks.add(new Mark(server, Text.cut(asked.method(), LABEL_MAX + 2), Mark.Kind.USUAL));
         }
         storyline.involve(server, line);
         if (!answered.contains(asked.address())) {
@@ -129,10 +116,7 @@ final class ClientLines {
         } else {
             line.say(
                     down
-                            ? Sentence.of(
-                                    "Client {} tries {}, which is down.",
-                                    asked.client(),
-                                    turn.server())
+                            ? Sentence.of("Client {} tries {}, which is down.", asked.client(), turn.server())
                             : Sentence.of("{} gets {}.", turn.server(), whose(asked)));
             await(asked, turn.server(), line);
         }
@@ -162,12 +146,8 @@ final class ClientLines {
         String server = response.server();
         storyline.end(Span.Kind.ASKED, asked.address(), line);
         if (response.kind() == Event.Kind.REFUSE) {
-            String why =
-                    response.text().isBlank()
-                            ? "."
-                            : ": “" + Text.cut(response.text(), RESULT_MAX) + "”";
-            Sentence words =
-                    Sentence.of("{} refuses {}{}", server, atOnce ? "it" : whose(asked), why);
+            String why = response.text().isBlank() ? "." : ": “" + Text.cut(response.text(), RESULT_MAX) + "”";
+            Sentence words = Sentence.of("{} refuses {}{}", server, atOnce ? "it" : whose(asked), why);
             boolean isLast = asked.outcome() == Outcome.REFUSED;
             line.say(isLast ? marked(asked, words) : words);
             if (isLast) {
@@ -175,17 +155,10 @@ final class ClientLines {
             }
             return;
         }
-        Sentence words =
-                hasValue(asked)
-                        ? Sentence.of(
-                                "{} returns {}{}.",
-                                server,
-                                result(asked),
-                                atOnce ? "" : Sentence.of(" for {}", whose(asked)))
-                        : Sentence.of(
-                                "{} replies{}.",
-                                server,
-                                atOnce ? "" : Sentence.of(" to {}", whose(asked)));
+        Sentence words = hasValue(asked)
+                ? Sentence.of(
+                        "{} returns {}{}.", server, result(asked), atOnce ? "" : Sentence.of(" for {}", whose(asked)))
+                : Sentence.of("{} replies{}.", server, atOnce ? "" : Sentence.of(" to {}", whose(asked)));
         line.say(marked(asked, words));
         servers.put(asked.address(), server);
         conclude(asked, line, hasValue(asked) ? Sentence.value(asked.result()) : "✓");
@@ -196,10 +169,7 @@ final class ClientLines {
     }
 
     private static Sentence result(Asked asked) {
-        return Sentence.code(
-                Text.cut(
-                        Sentence.value(asked.result()),
-                        asked.wrong() ? Integer.MAX_VALUE : RESULT_MAX));
+        return Sentence.code(Text.cut(Sentence.value(asked.result()), asked.wrong() ? Integer.MAX_VALUE : RESULT_MAX));
     }
 
     private static Sentence marked(Asked asked, Sentence words) {
@@ -210,47 +180,36 @@ final class ClientLines {
         answered.add(asked.address());
         line.weigh(weight(asked));
         String server = servers.getOrDefault(asked.address(), asked.server());
-        Mark.Kind kind =
-                asked.offending()
-                        ? Mark.Kind.OFFENDING
-                        : asked.wrong() ? Mark.Kind.EVIDENCE : Mark.Kind.USUAL;
+        Mark.Kind kind = asked.offending() ? Mark.Kind.OFFENDING : asked.wrong() ? Mark.Kind.EVIDENCE : Mark.Kind.USUAL;
         line.marks.removeIf(mark -> mark.server().equals(server));
         line.marks.add(new Mark(server, label.length() > LABEL_MAX ? "…" : label, kind));
     }
 
     private void end(Asked asked) {
         // If a server ends the run, those who wait haven't given up.
-        boolean cutShort =
-                asked.outcome() == Outcome.UNKNOWN
-                        && asked.end() == replay.end()
-                        && !asked.wrong()
-                        && !replay.wrong().isEmpty();
+        boolean cutShort = asked.outcome() == Outcome.UNKNOWN
+                && asked.end() == replay.end()
+                && !asked.wrong()
+                && !replay.wrong().isEmpty();
         if (answered.contains(asked.address()) || cutShort) {
             return;
         }
         Line line = storyline.add(asked.end(), "hear");
         storyline.end(Span.Kind.ASKED, asked.address(), line);
         int client = asked.client();
-        Sentence words =
-                switch (asked.outcome()) {
-                    case UNKNOWN ->
-                            Sentence.of(
-                                    "Client {} gives up on {} after {}.",
-                                    client,
-                                    call(asked),
-                                    Sentence.millis(asked.end() - asked.start()));
-                    case REFUSED ->
-                            Sentence.of("Client {} hears that {} is refused.", client, call(asked));
-                    case OK ->
-                            hasValue(asked)
-                                    ? Sentence.of(
-                                            "Client {} gets {} for {}.",
-                                            client,
-                                            result(asked),
-                                            call(asked))
-                                    : Sentence.of(
-                                            "Client {} gets a reply to {}.", client, call(asked));
-                };
+        Sentence words = switch (asked.outcome()) {
+            case UNKNOWN ->
+                Sentence.of(
+                        "Client {} gives up on {} after {}.",
+                        client,
+                        call(asked),
+                        Sentence.millis(asked.end() - asked.start()));
+            case REFUSED -> Sentence.of("Client {} hears that {} is refused.", client, call(asked));
+            case OK ->
+                hasValue(asked)
+                        ? Sentence.of("Client {} gets {} for {}.", client, result(asked), call(asked))
+                        : Sentence.of("Client {} gets a reply to {}.", client, call(asked));
+        };
         conclude(asked, line.say(marked(asked, words)), "?");
         if (asked.end() > replay.recordedUntil()) {
             line.marks.clear(); // the client may have gone to another server
@@ -259,10 +218,10 @@ final class ClientLines {
 
     /// Clients who check on the servers at the end share a line.
     void summarize(Asked asked, Line line) {
-        List<Sentence> responses =
-                line.sentences.stream().filter(it -> !it.text().startsWith("Client")).toList();
-        line.sayInstead(
-                Sentence.of("Clients send {} to {}.", call(asked), storyline.names(line.servers)));
+        List<Sentence> responses = line.sentences.stream()
+                .filter(it -> !it.text().startsWith("Client"))
+                .toList();
+        line.sayInstead(Sentence.of("Clients send {} to {}.", call(asked), storyline.names(line.servers)));
         line.sentences.addAll(responses);
     }
 }

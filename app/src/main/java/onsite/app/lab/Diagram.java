@@ -42,9 +42,8 @@ record Diagram(Narrative story) {
                             + "\" markerUnits=\"userSpaceOnUse\" orient=\"auto\" overflow=\"visible\"><path d=\"M-8 -4L-1 0L-8 4\"/></marker>");
         }
         for (String lane : story.lanes()) {
-            shapes.add(
-                    "<text x=\"%s\" y=\"65%%\">%s</text>"
-                            .formatted(x(lane, 0), Html.escaped(lane).text()));
+            shapes.add("<text x=\"%s\" y=\"65%%\">%s</text>"
+                    .formatted(x(lane, 0), Html.escaped(lane).text()));
         }
         return svg(shapes);
     }
@@ -52,8 +51,7 @@ record Diagram(Narrative story) {
     Html row(int row) {
         var shapes = new LinkedHashSet<String>();
         spans(row, Span.Kind.CUT, "cut-off", shapes);
-        story.lanes()
-                .forEach(lane -> shapes.add(line("alive", x(lane, 0), TOP, x(lane, 0), BOTTOM)));
+        story.lanes().forEach(lane -> shapes.add(line("alive", x(lane, 0), TOP, x(lane, 0), BOTTOM)));
         spans(row, Span.Kind.ASKED, "awaited", shapes);
         spans(row, Span.Kind.PAUSED, "gone", shapes);
         spans(row, Span.Kind.PAUSED, "asleep", shapes);
@@ -72,15 +70,11 @@ record Diagram(Narrative story) {
                 }
             }
         }
-        messages.forEach((shape, rows) ->
-                shapes.add(
-                        "<g data-rows=\""
-                                + rows.stream()
-                                        .map(String::valueOf)
-                                        .collect(Collectors.joining(" "))
-                                + "\">"
-                                + shape
-                                + "</g>"));
+        messages.forEach((shape, rows) -> shapes.add("<g data-rows=\""
+                + rows.stream().map(String::valueOf).collect(Collectors.joining(" "))
+                + "\">"
+                + shape
+                + "</g>"));
         List<Mark> marks = story.rows().get(row).marks();
         marks.forEach(mark -> shapes.add(pill(mark, marks.size() <= LABELS_MAX)));
         return svg(shapes);
@@ -94,18 +88,9 @@ record Diagram(Narrative story) {
 
     private void spans(int row, Span.Kind kind, String style, Set<String> shapes) {
         for (Span span : story.spans()) {
-            if (span.kind() == kind
-                    && span.from() <= row
-                    && row <= span.to()
-                    && span.from() < span.to()) {
+            if (span.kind() == kind && span.from() <= row && row <= span.to() && span.from() < span.to()) {
                 String x = x(span.server(), 0);
-                shapes.add(
-                        line(
-                                style,
-                                x,
-                                span.from() == row ? MIDDLE : TOP,
-                                x,
-                                span.to() == row ? MIDDLE : BOTTOM));
+                shapes.add(line(style, x, span.from() == row ? MIDDLE : TOP, x, span.to() == row ? MIDDLE : BOTTOM));
             }
         }
     }
@@ -121,18 +106,8 @@ record Diagram(Narrative story) {
         int end = start + DESCENT;
         if (arrow.sent() == arrow.handled()) {
             return switch (arrow.fate()) {
-                case HANDLED ->
-                        List.of(
-                                line(
-                                        "message tipped",
-                                        from.equals(to) ? beside : from,
-                                        start,
-                                        to,
-                                        end));
-                case LOST ->
-                        List.of(
-                                line("message dropped", from, start, beside, end),
-                                cross(beside, end));
+                case HANDLED -> List.of(line("message tipped", from.equals(to) ? beside : from, start, to, end));
+                case LOST -> List.of(line("message dropped", from, start, beside, end), cross(beside, end));
                 case OPEN -> List.of(line("message", from, start, beside, end));
             };
         }
@@ -146,24 +121,21 @@ record Diagram(Narrative story) {
     }
 
     private static String line(String style, String x1, int y1, String x2, int y2) {
-        return "<line class=\"%s\" x1=\"%s\" y1=\"%s%%\" x2=\"%s\" y2=\"%s%%\"/>"
-                .formatted(style, x1, y1, x2, y2);
+        return "<line class=\"%s\" x1=\"%s\" y1=\"%s%%\" x2=\"%s\" y2=\"%s%%\"/>".formatted(style, x1, y1, x2, y2);
     }
 
     private static String cross(String x, int y) {
-        return "<svg x=\"%s\" y=\"%s%%\"><path class=\"cross\" d=\"M-4 -4l8 8M4 -4l-8 8\"/></svg>"
-                .formatted(x, y);
+        return "<svg x=\"%s\" y=\"%s%%\"><path class=\"cross\" d=\"M-4 -4l8 8M4 -4l-8 8\"/></svg>".formatted(x, y);
     }
 
     private String pill(Mark mark, boolean labeled) {
         int width = labeled ? Math.max(22, 8 * mark.label().length() + 12) : 14;
         int height = labeled ? 22 : 14;
-        String style =
-                switch (mark.kind()) {
-                    case USUAL -> "pill";
-                    case EVIDENCE -> "pill telling";
-                    case OFFENDING -> "pill offending";
-                };
+        String style = switch (mark.kind()) {
+            case USUAL -> "pill";
+            case EVIDENCE -> "pill telling";
+            case OFFENDING -> "pill offending";
+        };
         return "<svg class=\"%s\" x=\"%s\" y=\"50%%\"><rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\" rx=\"11\"/><text y=\"4\">%s</text></svg>"
                 .formatted(
                         style,
@@ -176,18 +148,18 @@ record Diagram(Narrative story) {
     }
 
     private String x(String lane, double offset) {
-        double share = (story.lanes().indexOf(lane) + 0.5 + offset) / story.lanes().size();
+        double share =
+                (story.lanes().indexOf(lane) + 0.5 + offset) / story.lanes().size();
         return String.format(Locale.ROOT, "%.1f%%", 100 * share);
     }
 
     private Html svg(Set<String> shapes) {
         int lanes = story.lanes().size();
         int width = lanes * (lanes <= 4 ? 64 : lanes <= 7 ? 50 : 28);
-        return new Html(
-                "<svg class=\"lanes\" width=\""
-                        + width
-                        + "\" aria-hidden=\"true\">"
-                        + String.join("", shapes)
-                        + "</svg>");
+        return new Html("<svg class=\"lanes\" width=\""
+                + width
+                + "\" aria-hidden=\"true\">"
+                + String.join("", shapes)
+                + "</svg>");
     }
 }

@@ -9,8 +9,7 @@ import onsite.labs.world.Replay.Event;
 
 /// Words for what happens to a disk in the labs about storage.
 final class DiskNotes {
-    private static final Set<Event.Kind> KINDS =
-            Set.of(Event.Kind.WRITE, Event.Kind.READ, Event.Kind.FULL);
+    private static final Set<Event.Kind> KINDS = Set.of(Event.Kind.WRITE, Event.Kind.READ, Event.Kind.FULL);
 
     /// In the lab about orders, each line of this file is a parcel.
     private static final String SHIPMENTS = "shipments";
@@ -31,18 +30,14 @@ final class DiskNotes {
     }
 
     static String refused(Event full) {
-        return "can't append %s to %s: the disk is full"
-                .formatted(bytes(number(full.text())), full.target());
+        return "can't append %s to %s: the disk is full".formatted(bytes(number(full.text())), full.target());
     }
 
     /// Without the spaces that fill a page.
     static String written(Event write) {
         String text = afterSpace(write.text()).replaceAll(" [ …]{3,}", " … ");
         return "writes %s to %s at byte %s"
-                .formatted(
-                        Text.cut(text, Line.NOTE_MAX),
-                        write.target(),
-                        Sentence.number(number(write.text())));
+                .formatted(Text.cut(text, Line.NOTE_MAX), write.target(), Sentence.number(number(write.text())));
     }
 
     /// What a crash takes.
@@ -53,24 +48,20 @@ final class DiskNotes {
             if (event.kind() == Event.Kind.LOSS && number(event.text()) == 0) {
                 lost.merge(event.target(), 1, Integer::sum);
             } else if (event.kind() == Event.Kind.LOSS) {
-                sentences.add(
-                        Sentence.of(
-                                "A write to {} is torn: the disk has saved only the first {} of its {}.",
-                                Sentence.code(event.target()),
-                                Sentence.number(number(event.text())),
-                                bytes(number(afterSpace(event.text())))));
+                sentences.add(Sentence.of(
+                        "A write to {} is torn: the disk has saved only the first {} of its {}.",
+                        Sentence.code(event.target()),
+                        Sentence.number(number(event.text())),
+                        bytes(number(afterSpace(event.text())))));
             }
         }
-        lost.forEach((file, count) ->
-                sentences.add(
-                        count == 1
-                                ? Sentence.of(
-                                        "A write to {} wasn't synced yet, and is lost.",
-                                        Sentence.code(file))
-                                : Sentence.of(
-                                        "{} writes to {} weren't synced yet, and are lost.",
-                                        Sentence.number(count),
-                                        Sentence.code(file))));
+        lost.forEach((file, count) -> sentences.add(
+                count == 1
+                        ? Sentence.of("A write to {} wasn't synced yet, and is lost.", Sentence.code(file))
+                        : Sentence.of(
+                                "{} writes to {} weren't synced yet, and are lost.",
+                                Sentence.number(count),
+                                Sentence.code(file))));
         return sentences;
     }
 

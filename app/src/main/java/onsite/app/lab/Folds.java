@@ -53,8 +53,7 @@ final class Folds {
             BitSet needed = folds.needed(AROUND, ENDING);
             folds.fold(i -> !needed.get(i));
         }
-        unfolded.ifPresent(from ->
-                folds.folded.clear(from, Math.min(from + OPENED, folds.folded.nextClearBit(from))));
+        unfolded.ifPresent(from -> folds.folded.clear(from, Math.min(from + OPENED, folds.folded.nextClearBit(from))));
         return folds.rows();
     }
 
@@ -70,8 +69,7 @@ final class Folds {
         for (Line line : lines) {
             String shape = (line.words().text() + line.notes).replaceAll("\\d+", "");
             int repeats = times.merge(shape, 1, Integer::sum);
-            if ((repeats > REPEATS && !ending.get(line.number))
-                    || (repeats > TEDIOUS && !near.get(line.number))) {
+            if ((repeats > REPEATS && !ending.get(line.number)) || (repeats > TEDIOUS && !near.get(line.number))) {
                 folded.set(line.number);
             }
         }
@@ -79,7 +77,8 @@ final class Folds {
 
     /// The lines around essential ones, and the last ones.
     private BitSet needed(int around, int last) {
-        List<Line> shown = lines.stream().filter(line -> !folded.get(line.number)).toList();
+        List<Line> shown =
+                lines.stream().filter(line -> !folded.get(line.number)).toList();
         var needed = new BitSet();
         for (int i = 0; i < shown.size(); i++) {
             if (shown.get(i).weight == Weight.ESSENTIAL || i >= shown.size() - last) {

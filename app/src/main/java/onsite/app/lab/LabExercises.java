@@ -41,18 +41,13 @@ import org.slf4j.LoggerFactory;
 
 /// Labs, as the rest of Onsite knows them.
 public final class LabExercises implements Feature {
-    private static final Listing LISTING =
-            Listing.of(
-                            "Labs",
-                            40,
-                            Exercises.list(Exercises.LAB),
-                            "The network splits. Whose count is right?")
-                    .inChapters(
-                            Exercise::group,
-                            LabOrder.CHAPTERS.stream().map(LabOrder.Chapter::name).toList())
-                    .sorted(
-                            Comparator.comparingInt(
-                                    exercise -> LabOrder.place(exercise.id().slug())));
+    private static final Listing LISTING = Listing.of(
+                    "Labs", 40, Exercises.list(Exercises.LAB), "The network splits. Whose count is right?")
+            .inChapters(
+                    Exercise::group,
+                    LabOrder.CHAPTERS.stream().map(LabOrder.Chapter::name).toList())
+            .sorted(Comparator.comparingInt(
+                    exercise -> LabOrder.place(exercise.id().slug())));
 
     private static final Logger log = LoggerFactory.getLogger(LabExercises.class);
 
@@ -83,8 +78,7 @@ public final class LabExercises implements Feature {
     @Override
     public Optional<InTerminal> inTerminal(Slug slug, Path content) {
         return Files.isDirectory(folder(content, slug))
-                ? Optional.ofNullable(Labs.read(content).labs().get(slug))
-                        .map(lab -> new LabText(lab, content))
+                ? Optional.ofNullable(Labs.read(content).labs().get(slug)).map(lab -> new LabText(lab, content))
                 : Optional.empty();
     }
 
@@ -97,20 +91,14 @@ public final class LabExercises implements Feature {
         Labs read = Labs.read(content.root());
         var checks = new ArrayList<ExerciseCheck>();
         for (Lab lab : LabOrder.of(read)) {
-            checks.add(
-                    ExerciseCheck.of(
-                            Task.exercise(lab),
-                            content.root(),
-                            Labs.FOLDER,
-                            getClass(),
-                            depth -> found(lab, depth, shared)));
+            checks.add(ExerciseCheck.of(
+                    Task.exercise(lab), content.root(), Labs.FOLDER, getClass(), depth -> found(lab, depth, shared)));
         }
         ExerciseCheck.unreadable(Labs.FOLDER, read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 
-    private static Found found(Lab lab, CheckDepth depth, SharedWorkshop shared)
-            throws InterruptedException {
+    private static Found found(Lab lab, CheckDepth depth, SharedWorkshop shared) throws InterruptedException {
         try (Workplace place = shared.workshop().enter(Progress.NONE)) {
             var check = new LabCheck(place, lab);
             return new Found(check.mistakes(depth), List.of(check.contents()));
@@ -145,9 +133,7 @@ public final class LabExercises implements Feature {
                 List.of(RoundType.DOMAIN),
                 Duration.ofMinutes(lab.minutes()),
                 Optional.empty(),
-                first.title()
-                        + "\n\n"
-                        + ("\n" + first.statement()).split("\n(## |```)", 2)[0].strip());
+                first.title() + "\n\n" + ("\n" + first.statement()).split("\n(## |```)", 2)[0].strip());
     }
 
     private static TeaserFiles teaser(Content content, Lab lab) {

@@ -27,10 +27,9 @@ public final class LabListCommand implements Runnable {
     public void run() {
         List<Lab> labs = LabOrder.of(Labs.read(surroundings.content()));
         if (labs.isEmpty()) {
-            throw new BadInput(
-                    "There are no labs at "
-                            + surroundings.content()
-                            + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains labs/.");
+            throw new BadInput("There are no labs at "
+                    + surroundings.content()
+                    + ". Run ./onsite, or set ONSITE_CONTENT to a folder that contains labs/.");
         }
         var out = surroundings.terminal().out();
         if (json) {
@@ -60,14 +59,13 @@ public final class LabListCommand implements Runnable {
         ObjectNode object = Json.object();
         ArrayNode all = object.putArray("labs");
         for (Lab lab : labs) {
-            ArrayNode stages =
-                    all.addObject()
-                            .put("slug", lab.slug().text())
-                            .put("name", lab.name())
-                            .put("area", LabOrder.chapter(lab.slug()).name())
-                            .put("difficulty", lab.difficulty().id())
-                            .put("minutes", lab.minutes())
-                            .putArray("stages");
+            ArrayNode stages = all.addObject()
+                    .put("slug", lab.slug().text())
+                    .put("name", lab.name())
+                    .put("area", LabOrder.chapter(lab.slug()).name())
+                    .put("difficulty", lab.difficulty().id())
+                    .put("minutes", lab.minutes())
+                    .putArray("stages");
             lab.stages().forEach(stage -> stages.add(stage.title()));
         }
         return object;

@@ -13,31 +13,24 @@ final class LabOrder {
     /// @param labs from the easiest to the hardest
     record Chapter(String name, String theme, List<String> labs) {}
 
-    static final List<Chapter> CHAPTERS =
-            List.of(
-                    new Chapter(
-                            "Distributed systems",
-                            "distributed-systems",
-                            List.of(
-                                    "unique-ids",
-                                    "like-counter",
-                                    "shared-rate-limiter",
-                                    "group-chat",
-                                    "only-one-writer",
-                                    "book-a-trip",
-                                    "whos-alive",
-                                    "growing-cache",
-                                    "two-banks",
-                                    "raft")),
-                    new Chapter(
-                            "Storage",
-                            "storage",
-                            List.of("power-failure", "transactions", "lsm-tree", "b-tree")),
-                    new Chapter(
-                            "Messaging",
-                            "queues",
-                            List.of("ship-once", "delayed-jobs", "small-kafka")),
-                    new Chapter("Caching", "caching", List.of("old-price", "write-later")));
+    static final List<Chapter> CHAPTERS = List.of(
+            new Chapter(
+                    "Distributed systems",
+                    "distributed-systems",
+                    List.of(
+                            "unique-ids",
+                            "like-counter",
+                            "shared-rate-limiter",
+                            "group-chat",
+                            "only-one-writer",
+                            "book-a-trip",
+                            "whos-alive",
+                            "growing-cache",
+                            "two-banks",
+                            "raft")),
+            new Chapter("Storage", "storage", List.of("power-failure", "transactions", "lsm-tree", "b-tree")),
+            new Chapter("Messaging", "queues", List.of("ship-once", "delayed-jobs", "small-kafka")),
+            new Chapter("Caching", "caching", List.of("old-price", "write-later")));
 
     private static final List<String> SLUGS =
             CHAPTERS.stream().flatMap(chapter -> chapter.labs().stream()).toList();

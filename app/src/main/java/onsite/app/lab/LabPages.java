@@ -45,9 +45,8 @@ final class LabPages implements Routes {
     /// The journal numbers the hints of a lab, so each stage has this many numbers.
     private static final int HINTS_MAX = 100;
 
-    private static final Html ADVICE =
-            Markdown.render(
-                    "Onsite tests your class in a simulator, with many different requests and failures. If it finds a bug, you get the shortest story that reproduces it.");
+    private static final Html ADVICE = Markdown.render(
+            "Onsite tests your class in a simulator, with many different requests and failures. If it finds a bug, you get the shortest story that reproduces it.");
 
     private final House house;
     private final Supplier<List<Lab>> labs;
@@ -68,8 +67,10 @@ final class LabPages implements Routes {
     }
 
     private Lab lab(Visit visit, Context context) {
-        ExerciseId id =
-                visit.practice().exercises().named(Exercises.LAB, context.pathParam("slug")).id();
+        ExerciseId id = visit.practice()
+                .exercises()
+                .named(Exercises.LAB, context.pathParam("slug"))
+                .id();
         return Task.of(id, labs.get()).orElseThrow().lab();
     }
 
@@ -92,35 +93,25 @@ final class LabPages implements Routes {
         Attempt attempt = attempt(visit, lab);
         var task = new Task(lab, attempt.asked(context));
         Optional<StoredSubmission> last = attempt.lastRun(task.number());
-        Language language =
-                EditorPage.language(
-                                visit, context, last.or(() -> attempt.passed(task.number() - 1)))
-                        .orElse(Language.JAVA);
+        Language language = EditorPage.language(visit, context, last.or(() -> attempt.passed(task.number() - 1)))
+                .orElse(Language.JAVA);
         Revealed revealed = revealed(visit, task);
         boolean finished = visit.practice().now().isDone(task.exercise());
         boolean whole = finished || revealed.editorial();
-        var editor =
-                new EditorView(
-                        task.id(),
-                        task.address(),
-                        finished,
-                        house.templates()
-                                .part("lab/statement", LabView.of(task, attempt, language)),
-                        Optional.of(hints(task, revealed.hints())),
-                        whole || attempt.passed(task.number()).isPresent()
-                                ? new EditorView.Solution.Open(
-                                        house.templates()
-                                                .part(
-                                                        "lab/solution",
-                                                        LabView.Solution.of(task, language, whole)))
-                                : new EditorView.Solution.Closed(
-                                        LabView.Solution.reveal(task, language)),
-                        code(task, attempt, language),
-                        new EditorView.Result(
-                                last.map(run -> report(visit, run, task, OptionalInt.empty())),
-                                ADVICE,
-                                "stories"),
-                        List.of());
+        var editor = new EditorView(
+                task.id(),
+                task.address(),
+                finished,
+                house.templates().part("lab/statement", LabView.of(task, attempt, language)),
+                Optional.of(hints(task, revealed.hints())),
+                whole || attempt.passed(task.number()).isPresent()
+                        ? new EditorView.Solution.Open(
+                                house.templates().part("lab/solution", LabView.Solution.of(task, language, whole)))
+                        : new EditorView.Solution.Closed(LabView.Solution.reveal(task, language)),
+                code(task, attempt, language),
+                new EditorView.Result(
+                        last.map(run -> report(visit, run, task, OptionalInt.empty())), ADVICE, "stories"),
+                List.of());
         EditorPage.show(house, visit, context, editor);
     }
 
@@ -128,15 +119,10 @@ final class LabPages implements Routes {
         var codes = new ArrayList<EditorCode>();
         var names = new TreeMap<String, String>();
         for (Language language : Language.values()) {
-            codes.add(
-                    attempt.code(
-                            task.number(),
-                            language,
-                            starter(task.lab(), task.number(), attempt, language)));
+            codes.add(attempt.code(task.number(), language, starter(task.lab(), task.number(), attempt, language)));
             names.put(language.id(), task.lab().file(language));
         }
-        return new EditorView.Code(
-                codes, chosen.id(), new EditorView.Files.One(names), true, Html.NONE);
+        return new EditorView.Code(codes, chosen.id(), new EditorView.Files.One(names), true, Html.NONE);
     }
 
     /// The code that passed the stage before. In another language, it's what was last typed there.
@@ -147,10 +133,9 @@ final class LabPages implements Routes {
         return attempt.passed(stage - 1)
                 .map(StoredSubmission::submission)
                 .filter(passed -> passed.language() == language)
-                .map(passed ->
-                        passed.files()
-                                .getOrDefault(
-                                        lab.file(language), passed.files().firstEntry().getValue()))
+                .map(passed -> passed.files()
+                        .getOrDefault(
+                                lab.file(language), passed.files().firstEntry().getValue()))
                 .or(() -> attempt.typed(stage - 1, language))
                 .orElseGet(() -> starter(lab, stage - 1, attempt, language));
     }
@@ -158,17 +143,14 @@ final class LabPages implements Routes {
     private static InterviewView hints(Task task, Set<Integer> revealed) {
         List<String> hints = task.stage().hints();
         int first = HINTS_MAX * (task.number() - 1);
-        int shown =
-                (int)
-                        IntStream.range(0, hints.size())
-                                .takeWhile(i -> revealed.contains(first + i))
-                                .count();
+        int shown = (int) IntStream.range(0, hints.size())
+                .takeWhile(i -> revealed.contains(first + i))
+                .count();
         return new InterviewView(
                 List.of(),
                 hints.stream().limit(shown).map(Markdown::render).toList(),
                 hints.size(),
-                Optional.of(task.address("hints/" + (first + shown)))
-                        .filter(_ -> shown < hints.size()),
+                Optional.of(task.address("hints/" + (first + shown))).filter(_ -> shown < hints.size()),
                 List.of(),
                 Optional.empty());
     }
@@ -184,48 +166,38 @@ final class LabPages implements Routes {
         }
         visit.journal()
                 .interviews()
-                .record(
-                        InterviewLog.name(task.exercise()),
-                        Help.HINT,
-                        Integer.parseInt(index),
-                        house.now());
+                .record(InterviewLog.name(task.exercise()), Help.HINT, Integer.parseInt(index), house.now());
         context.redirect(task.address() + "#interview", HttpStatus.SEE_OTHER);
     }
 
     private void solution(Context context) {
         Visit visit = house.visit(context);
         Task task = task(visit, context);
-        visit.journal()
-                .interviews()
-                .record(InterviewLog.name(task.exercise()), Help.EDITORIAL, 0, house.now());
-        String language =
-                Optional.ofNullable(context.queryParam("language"))
-                        .flatMap(Language::of)
-                        .map(chosen -> "&language=" + chosen.id())
-                        .orElse("");
+        visit.journal().interviews().record(InterviewLog.name(task.exercise()), Help.EDITORIAL, 0, house.now());
+        String language = Optional.ofNullable(context.queryParam("language"))
+                .flatMap(Language::of)
+                .map(chosen -> "&language=" + chosen.id())
+                .orElse("");
         context.redirect(task.address() + language + "#solution", HttpStatus.SEE_OTHER);
     }
 
     private Html report(Visit visit, StoredSubmission stored, Task task, OptionalInt unfolded) {
-        boolean settled = stored.judged().filter(StoredSubmission.Judged::explained).isPresent();
-        LabReport report =
-                LabReport.of(
-                        stored,
-                        task,
-                        !settled && house.submissions().awaited(stored.id()),
-                        unfolded,
-                        () -> NextLab.after(task.lab(), labs.get(), visit));
+        boolean settled =
+                stored.judged().filter(StoredSubmission.Judged::explained).isPresent();
+        LabReport report = LabReport.of(
+                stored,
+                task,
+                !settled && house.submissions().awaited(stored.id()),
+                unfolded,
+                () -> NextLab.after(task.lab(), labs.get(), visit));
         return house.templates().part("lab/report", report);
     }
 
     /// @throws Refusal if the submission isn't for the lab of this address
     private Task task(Visit visit, Context context, StoredSubmission stored) {
         return Task.of(stored.submission().exercise(), List.of(lab(visit, context)))
-                .orElseThrow(() ->
-                        new Refusal(
-                                404,
-                                "No such submission",
-                                "This lab has no submission at this address."));
+                .orElseThrow(
+                        () -> new Refusal(404, "No such submission", "This lab has no submission at this address."));
     }
 
     private void submitted(Context context) {
@@ -234,11 +206,8 @@ final class LabPages implements Routes {
         Task task = task(visit, context, stored);
         String unfold = String.valueOf(context.queryParam("unfold"));
         OptionalInt unfolded =
-                unfold.matches("\\d{1,9}")
-                        ? OptionalInt.of(Integer.parseInt(unfold))
-                        : OptionalInt.empty();
-        SubmissionView.show(
-                house, context, stored, task.address(), report(visit, stored, task, unfolded));
+                unfold.matches("\\d{1,9}") ? OptionalInt.of(Integer.parseInt(unfold)) : OptionalInt.empty();
+        SubmissionView.show(house, context, stored, task.address(), report(visit, stored, task, unfolded));
     }
 
     /// Plays the story of a submission with the same code.
@@ -246,8 +215,7 @@ final class LabPages implements Routes {
         Visit visit = house.visit(context);
         StoredSubmission stored = visit.lookup().submission(context);
         Task task = task(visit, context, stored);
-        SubmissionId id =
-                house.submissions().submit(visit.person(), stored.submission(), story(stored));
+        SubmissionId id = house.submissions().submit(visit.person(), stored.submission(), story(stored));
         context.redirect(task.path() + "/submissions/" + id, HttpStatus.SEE_OTHER);
     }
 
@@ -276,10 +244,7 @@ final class LabPages implements Routes {
     private static Scope story(StoredSubmission stored) {
         return stored.judgement()
                 .flatMap(Outcome::story)
-                .orElseThrow(() ->
-                        new Refusal(
-                                409,
-                                "No story",
-                                "Submission " + stored.id() + " has no story to replay."));
+                .orElseThrow(
+                        () -> new Refusal(409, "No story", "Submission " + stored.id() + " has no story to replay."));
     }
 }

@@ -76,7 +76,10 @@ public final class LabPlayCommand implements Callable<Integer> {
         Lab lab = lab();
         SourceFile code = SourceFile.read(file);
         Language written = code.language(language);
-        String text = code.submission(Task.exercise(lab), written).files().firstEntry().getValue();
+        String text = code.submission(Task.exercise(lab), written)
+                .files()
+                .firstEntry()
+                .getValue();
         if (broker == Broker.real && !Engine.RABBITMQ.isUp()) {
             throw new BadInput("RabbitMQ isn't running. Start it: ./onsite system engines start");
         }
@@ -85,9 +88,7 @@ public final class LabPlayCommand implements Callable<Integer> {
             List<Scene> scenes = played(lab.source(written, text));
             scenes.forEach(scene -> print(scene, out, surroundings.terminal().paint()));
             out.println("These scenes are examples. For a verdict, run ./onsite judge.");
-            return scenes.stream().allMatch(it -> it.mistake().isEmpty())
-                    ? Exit.DONE
-                    : Exit.NOT_ACCEPTED;
+            return scenes.stream().allMatch(it -> it.mistake().isEmpty()) ? Exit.DONE : Exit.NOT_ACCEPTED;
         } catch (Rejected rejected) {
             CompilerMessage first = rejected.messages().getFirst();
             String place = first.line() > 0 ? "Line " + first.line() + ": " : "";
@@ -98,9 +99,7 @@ public final class LabPlayCommand implements Callable<Integer> {
 
     private Lab lab() {
         if (!slug.replaceFirst("^lab:", "").equals(ShipOnceScenes.LAB)) {
-            throw new BadInput(
-                    "Only ship-once has a broker to play with, and not %s."
-                            .formatted(Wording.quoted(slug)));
+            throw new BadInput("Only ship-once has a broker to play with, and not %s.".formatted(Wording.quoted(slug)));
         }
         Lab lab = Labs.read(surroundings.content()).labs().get(new Slug(ShipOnceScenes.LAB));
         if (lab == null) {
@@ -112,15 +111,10 @@ public final class LabPlayCommand implements Callable<Integer> {
     private List<Scene> played(Source source) throws IOException, InterruptedException, Rejected {
         boolean real = broker == Broker.real;
         Supplier<OrderQueue> queues =
-                real
-                        ? () -> new RabbitOrderQueue(Engine.RABBITMQ.address())
-                        : SimulatedOrderQueue::new;
+                real ? () -> new RabbitOrderQueue(Engine.RABBITMQ.address()) : SimulatedOrderQueue::new;
         try (SharedWorkshop shared = surroundings.workshopForOneIn(source.language());
                 var progress = new ProgressLine(surroundings.terminal())) {
-            Languages.require(
-                    shared.workshop().toolchain(source.language()),
-                    source.language(),
-                    BadInput::new);
+            Languages.require(shared.workshop().toolchain(source.language()), source.language(), BadInput::new);
             try (Workplace place = shared.workshop().enter(progress);
                     Program program = Program.of(place, source)) {
                 return new ShipOnceScenes(program, real ? "RabbitMQ" : "The broker", queues).play();
@@ -131,18 +125,16 @@ public final class LabPlayCommand implements Callable<Integer> {
     private static void print(Scene scene, PrintStream out, Paint paint) {
         out.println(paint.strong(scene.title()));
         for (var line : scene.lines().stream().limit(LINES_MAX).toList()) {
-            out.println(
-                    Text.right(Sentence.millis(line.at()), TIME) + "   " + Legible.of(line.text()));
+            out.println(Text.right(Sentence.millis(line.at()), TIME) + "   " + Legible.of(line.text()));
         }
         if (scene.lines().size() > LINES_MAX) {
             out.println(paint.faint(" ".repeat(TIME) + "   and so on"));
         }
         String shipped = Text.cut(String.join(", ", scene.shipments()), 60);
         out.println("  Shipped: " + (shipped.isEmpty() ? "nothing" : Legible.of(shipped)));
-        out.println(
-                scene.mistake()
-                        .map(it -> paint.bad("  ✗ " + Legible.of(it)))
-                        .orElse(paint.good("  ✓ This scene ends well.")));
+        out.println(scene.mistake()
+                .map(it -> paint.bad("  ✗ " + Legible.of(it)))
+                .orElse(paint.good("  ✓ This scene ends well.")));
         out.println();
     }
 }

@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "record",
-        description =
-                "For authors: writes the shortest story of each broken version, and what the solutions measure.")
+        description = "For authors: writes the shortest story of each broken version, and what the solutions measure.")
 public final class LabRecordCommand implements Callable<Integer> {
     private final Surroundings surroundings;
 
@@ -52,15 +51,12 @@ public final class LabRecordCommand implements Callable<Integer> {
         if (lab != null) {
             return lab;
         }
-        throw new BadInput(
-                labs.diagnostics().stream()
-                        .filter(mistake ->
-                                mistake.toString().startsWith(Labs.FOLDER + "/" + slug + "/"))
-                        .findFirst()
-                        .map(mistake -> "The lab has a mistake: " + mistake)
-                        .orElse(
-                                "There's no lab called "
-                                        + Wording.quoted(slug)
-                                        + ". To list all labs, run ./onsite lab list."));
+        throw new BadInput(labs.diagnostics().stream()
+                .filter(mistake -> mistake.toString().startsWith(Labs.FOLDER + "/" + slug + "/"))
+                .findFirst()
+                .map(mistake -> "The lab has a mistake: " + mistake)
+                .orElse("There's no lab called "
+                        + Wording.quoted(slug)
+                        + ". To list all labs, run ./onsite lab list."));
     }
 }

@@ -41,8 +41,7 @@ public final class LabReplayCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "ID",
-            description =
-                    "of a submission, as its story shows it; or a file with what judge --json printed")
+            description = "of a submission, as its story shows it; or a file with what judge --json printed")
     private String id = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "your fix")
@@ -64,27 +63,17 @@ public final class LabReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Earlier earlier = Files.isRegularFile(Path.of(id)) ? printed() : stored();
-        Scope story =
-                earlier.judgement()
-                        .flatMap(Outcome::story)
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        id
-                                                + " has no story to replay. Only a lab that goes wrong has one."));
+        Scope story = earlier.judgement()
+                .flatMap(Outcome::story)
+                .orElseThrow(() -> new BadInput(id + " has no story to replay. Only a lab that goes wrong has one."));
         var exercise = earlier.judgement().orElseThrow().exercise();
-        Task task =
-                Task.of(exercise, LabOrder.of(Labs.read(surroundings.content())))
-                        .orElseThrow(
-                                () -> new BadInput("There's no lab " + exercise + " anymore."));
-        Submission code =
-                Optional.ofNullable(file)
-                        .map(SourceFile::read)
-                        .map(source -> source.submission(exercise, source.language(language)))
-                        .or(earlier::code)
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        id
-                                                + " has no code. Name the file with your solution after it."));
+        Task task = Task.of(exercise, LabOrder.of(Labs.read(surroundings.content())))
+                .orElseThrow(() -> new BadInput("There's no lab " + exercise + " anymore."));
+        Submission code = Optional.ofNullable(file)
+                .map(SourceFile::read)
+                .map(source -> source.submission(exercise, source.language(language)))
+                .or(earlier::code)
+                .orElseThrow(() -> new BadInput(id + " has no code. Name the file with your solution after it."));
         Judgement judgement = played(task, code, story);
         var terminal = surroundings.terminal();
         if (json) {
@@ -100,8 +89,7 @@ public final class LabReplayCommand implements Callable<Integer> {
     private Judgement played(Task task, Submission code, Scope story) throws InterruptedException {
         try (SharedWorkshop shared = surroundings.workshopForOneIn(code.language());
                 var progress = new ProgressLine(surroundings.terminal())) {
-            Languages.require(
-                    shared.workshop().toolchain(code.language()), code.language(), BadInput::new);
+            Languages.require(shared.workshop().toolchain(code.language()), code.language(), BadInput::new);
             var grader = new LabGrader(task.lab(), task.stage(), shared::workshop);
             return new StallGuard(grader, surroundings.clock()).grade(code, story, progress);
         }
@@ -114,22 +102,17 @@ public final class LabReplayCommand implements Callable<Integer> {
             return new Earlier(Optional.of(judgement), Optional.empty());
         } catch (IOException | IllegalArgumentException e) {
             throw new BadInput(
-                    id
-                            + " isn't what ./onsite judge --json prints. Name the attempt first, then your fix.",
-                    e);
+                    id + " isn't what ./onsite judge --json prints. Name the attempt first, then your fix.", e);
         }
     }
 
     private Earlier stored() {
         try (Store store = Store.open(surroundings.home().database())) {
-            StoredSubmission stored =
-                    SubmissionId.of(id)
-                            .flatMap(store.journal().history()::find)
-                            .orElseThrow(() ->
-                                    new BadInput(
-                                            "There's no submission or file "
-                                                    + Wording.quoted(id)
-                                                    + ". The page with the story shows its ID."));
+            StoredSubmission stored = SubmissionId.of(id)
+                    .flatMap(store.journal().history()::find)
+                    .orElseThrow(() -> new BadInput("There's no submission or file "
+                            + Wording.quoted(id)
+                            + ". The page with the story shows its ID."));
             return new Earlier(stored.judgement(), Optional.of(stored.submission()));
         }
     }

@@ -50,17 +50,13 @@ public record LabReport(
             boolean awaited,
             OptionalInt unfolded,
             Supplier<Optional<NextStep>> next) {
-        Optional<Outcome> outcome =
-                stored.judgement().map(judgement -> Outcome.of(judgement, stored.scope()));
+        Optional<Outcome> outcome = stored.judgement().map(judgement -> Outcome.of(judgement, stored.scope()));
         boolean explaining =
                 awaited && stored.judged().filter(judged -> !judged.explained()).isPresent();
         Optional<Narrative> story =
-                outcome.filter(_ -> !explaining)
-                        .flatMap(Outcome::replay)
-                        .map(replay -> Narrative.of(replay, unfolded));
-        boolean passed =
-                stored.counts()
-                        && outcome.filter(it -> it.verdict() == Verdict.ACCEPTED).isPresent();
+                outcome.filter(_ -> !explaining).flatMap(Outcome::replay).map(replay -> Narrative.of(replay, unfolded));
+        boolean passed = stored.counts()
+                && outcome.filter(it -> it.verdict() == Verdict.ACCEPTED).isPresent();
         String page = task.path() + "/submissions/" + stored.id();
         String language = stored.submission().language().id();
         return new LabReport(
@@ -83,21 +79,19 @@ public record LabReport(
                 !task.stage().alternatives().isEmpty(),
                 task.next()
                         .filter(_ -> passed)
-                        .map(it ->
-                                new NextStage(
-                                        it.number(),
-                                        "Stage " + it.number() + " of " + it.stages(),
-                                        it.stage().title(),
-                                        it.address() + "&language=" + language)),
+                        .map(it -> new NextStage(
+                                it.number(),
+                                "Stage " + it.number() + " of " + it.stages(),
+                                it.stage().title(),
+                                it.address() + "&language=" + language)),
                 passed && task.next().isEmpty() ? next.get() : Optional.empty());
     }
 
     /// Even code that does nothing gets through some stories, so one story earns no green.
     public Optional<VerdictSign> verdict() {
-        return outcome.map(it ->
-                it.verdict() == Verdict.ACCEPTED && scope.equals("custom")
-                        ? new VerdictSign(it.label(), "circle-dot", VerdictSign.WAITING.tone())
-                        : VerdictSign.of(it.verdict(), it.label()));
+        return outcome.map(it -> it.verdict() == Verdict.ACCEPTED && scope.equals("custom")
+                ? new VerdictSign(it.label(), "circle-dot", VerdictSign.WAITING.tone())
+                : VerdictSign.of(it.verdict(), it.label()));
     }
 
     public boolean failed() {

@@ -73,14 +73,12 @@ record LabText(Lab lab, Path content) implements InTerminal {
             String place = message.line() > 0 ? "Line " + message.line() + ": " : "";
             (place + message.message()).lines().forEach(line -> wrap("  ", line, it -> it, lines));
         }
-        paragraph(
-                outcome.sentence().isEmpty() ? outcome.gist() : outcome.sentence(),
-                paint::strong,
-                lines);
+        paragraph(outcome.sentence().isEmpty() ? outcome.gist() : outcome.sentence(), paint::strong, lines);
         outcome.replay()
                 .map(replay -> Narrative.of(replay, OptionalInt.empty()))
                 .ifPresent(story -> {
-                    if (outcome.verdict() == Verdict.WRONG_ANSWER && !story.needs().isEmpty()) {
+                    if (outcome.verdict() == Verdict.WRONG_ANSWER
+                            && !story.needs().isEmpty()) {
                         wrap("  ", story.needs(), it -> it, lines);
                     }
                     lines.add("");
@@ -89,17 +87,16 @@ record LabText(Lab lab, Path content) implements InTerminal {
         paragraph(outcome.caveat(), it -> it, lines);
         grades(outcome, task.stage().benchmarks(), paint, lines);
         if (outcome.verdict() == Verdict.ACCEPTED && scope instanceof Scope.All) {
-            task.next()
-                    .ifPresent(next -> {
-                        paragraph(
-                                "Up next, with --stage "
-                                        + next.number()
-                                        + ": "
-                                        + next.stage().title(),
-                                it -> it,
-                                lines);
-                        lines.add("  " + statement(next.number()));
-                    });
+            task.next().ifPresent(next -> {
+                paragraph(
+                        "Up next, with --stage "
+                                + next.number()
+                                + ": "
+                                + next.stage().title(),
+                        it -> it,
+                        lines);
+                lines.add("  " + statement(next.number()));
+            });
             if (task.next().isEmpty()) {
                 nextLab().ifPresent(next -> paragraph(next, it -> it, lines));
             }
@@ -122,8 +119,7 @@ record LabText(Lab lab, Path content) implements InTerminal {
         };
     }
 
-    private static void grades(
-            Outcome outcome, List<Benchmark> others, Paint paint, List<String> lines) {
+    private static void grades(Outcome outcome, List<Benchmark> others, Paint paint, List<String> lines) {
         if (!outcome.grades().isEmpty()) {
             lines.add("");
             lines.add(paint.faint(columns("Less is better", "Yours", "Ours")));
@@ -137,10 +133,7 @@ record LabText(Lab lab, Path content) implements InTerminal {
     }
 
     private static String columns(String label, String yours, String ours) {
-        return "  "
-                + Text.padded(Text.cut(label, 48), 48)
-                + Text.right(yours, 14)
-                + Text.right(ours, 14);
+        return "  " + Text.padded(Text.cut(label, 48), 48) + Text.right(yours, 14) + Text.right(ours, 14);
     }
 
     private static void row(Narrative.Row row, Paint paint, List<String> lines) {
@@ -151,8 +144,7 @@ record LabText(Lab lab, Path content) implements InTerminal {
         }
         String margin = Text.right(Sentence.millis(row.at()), TIME) + (wrong ? " ✗ " : "   ");
         wrap(margin, row.words().text(), color, lines);
-        row.notes()
-                .forEach(note -> wrap(" ".repeat(margin.length() + 2), note, paint::faint, lines));
+        row.notes().forEach(note -> wrap(" ".repeat(margin.length() + 2), note, paint::faint, lines));
     }
 
     private static void paragraph(String text, UnaryOperator<String> color, List<String> lines) {
@@ -163,8 +155,7 @@ record LabText(Lab lab, Path content) implements InTerminal {
     }
 
     /// @param margin in front of the first line
-    private static void wrap(
-            String margin, String text, UnaryOperator<String> color, List<String> lines) {
+    private static void wrap(String margin, String text, UnaryOperator<String> color, List<String> lines) {
         String before = margin;
         for (String line : Text.wrapped(text, Terminal.WIDTH - margin.length())) {
             lines.add(before + color.apply(line));

@@ -17,12 +17,7 @@ import onsite.labs.Stage;
 ///
 /// @param title what the interviewer says
 public record LabView(
-        int stage,
-        List<Attempt.Part> parts,
-        String title,
-        List<Passage> statement,
-        Language language,
-        Html world) {
+        int stage, List<Attempt.Part> parts, String title, List<Passage> statement, Language language, Html world) {
     private static final Pattern SOLUTIONS = Pattern.compile("```solutions\nstage-(\\d)/[^`]*```");
 
     /// @param reveal where a form posts to open what tells about later stages
@@ -41,28 +36,24 @@ public record LabView(
             return new Solution(
                     task.number(),
                     language,
-                    Objects.requireNonNull(task.stage().solutions().get(language)).text(),
+                    Objects.requireNonNull(task.stage().solutions().get(language))
+                            .text(),
                     task.stage().alternatives(),
                     task.stage().broken(),
                     reveal(task, language),
                     whole
-                            ? Optional.of(
-                                    Markdown.render(
-                                            editorial(task.lab(), language) + "\n\n" + interview))
+                            ? Optional.of(Markdown.render(editorial(task.lab(), language) + "\n\n" + interview))
                             : Optional.empty());
         }
 
         /// With the code in place of each list of a stage's solutions.
         private static String editorial(Lab lab, Language language) {
-            return SOLUTIONS
-                    .matcher(lab.editorial())
-                    .replaceAll(found -> {
-                        Stage stage = lab.stages().get(Integer.parseInt(found.group(1)) - 1);
-                        String code =
-                                Objects.requireNonNull(stage.solutions().get(language)).text();
-                        return Matcher.quoteReplacement(
-                                "```" + language.id() + "\n" + code.strip() + "\n```");
-                    });
+            return SOLUTIONS.matcher(lab.editorial()).replaceAll(found -> {
+                Stage stage = lab.stages().get(Integer.parseInt(found.group(1)) - 1);
+                String code =
+                        Objects.requireNonNull(stage.solutions().get(language)).text();
+                return Matcher.quoteReplacement("```" + language.id() + "\n" + code.strip() + "\n```");
+            });
         }
 
         static String reveal(Task task, Language language) {

@@ -24,12 +24,10 @@ final class Line {
         Optional<String> note() {
             String text = Sentence.value(value);
             int half = NOTE_MAX / 2;
-            String brief =
-                    text.length() <= NOTE_MAX
-                            ? text
-                            : text.substring(0, half) + "…" + text.substring(text.length() - half);
-            return Optional.of(Legible.of(server + "." + field + " = " + brief))
-                    .filter(_ -> !field.isEmpty());
+            String brief = text.length() <= NOTE_MAX
+                    ? text
+                    : text.substring(0, half) + "…" + text.substring(text.length() - half);
+            return Optional.of(Legible.of(server + "." + field + " = " + brief)).filter(_ -> !field.isEmpty());
         }
     }
 

@@ -39,13 +39,13 @@ public final class MaelstromCommand implements Callable<Integer> {
 
     private final Surroundings surroundings;
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "WORKLOAD",
             hideParamSyntax = true,
-            description =
-                    "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv or txn-rw-register")
+            description = "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv or txn-rw-register")
     private List<String> words = List.of();
 
     @Option(
@@ -54,14 +54,11 @@ public final class MaelstromCommand implements Callable<Integer> {
             description = "the workload, as Maelstrom takes it")
     private @Nullable String workload;
 
-    @Option(
-            names = "--bin",
-            required = true,
-            paramLabel = "CMD",
-            description = "your node; it gets the ARGS after --")
+    @Option(names = "--bin", required = true, paramLabel = "CMD", description = "your node; it gets the ARGS after --")
     private String bin = "";
 
-    @Mixin private MaelstromOptions options = new MaelstromOptions();
+    @Mixin
+    private MaelstromOptions options = new MaelstromOptions();
 
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
@@ -75,8 +72,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         List<String> typed = spec.commandLine().getParseResult().expandedArgs();
         int passed = typed.contains("--") ? typed.size() - typed.indexOf("--") - 1 : 0;
         RunSettings settings = options.settings(workload(words.subList(0, words.size() - passed)));
-        RunReport report =
-                run(command(words.subList(words.size() - passed, words.size())), settings);
+        RunReport report = run(command(words.subList(words.size() - passed, words.size())), settings);
         var printed = new MaelstromReport(settings, report);
         if (json) {
             surroundings.terminal().out().println(printed.json());
@@ -95,8 +91,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         int expected = workload == null ? 1 : 0;
         if (own.size() > expected) {
             throw new BadInput(
-                    "%s isn't an option. Put arguments for your node after --."
-                            .formatted(own.get(expected)));
+                    "%s isn't an option. Put arguments for your node after --.".formatted(own.get(expected)));
         }
         if (own.size() < expected) {
             throw new BadInput("Name a workload, such as: ./onsite lab run echo --bin " + bin);
@@ -112,14 +107,12 @@ public final class MaelstromCommand implements Callable<Integer> {
         }
     }
 
-    private RunReport run(NodeCommand command, RunSettings settings)
-            throws IOException, InterruptedException {
+    private RunReport run(NodeCommand command, RunSettings settings) throws IOException, InterruptedException {
         Terminal terminal = surroundings.terminal();
         // Nodes bring their own language, and Python's workshop is the quickest to open.
         try (SharedWorkshop shared = surroundings.workshopForOneIn(Language.PYTHON);
                 var progress = new ProgressLine(terminal)) {
-            return Maelstrom.run(
-                    shared.workshop(), command, settings, new Random(), progress::detail);
+            return Maelstrom.run(shared.workshop(), command, settings, new Random(), progress::detail);
         }
     }
 }

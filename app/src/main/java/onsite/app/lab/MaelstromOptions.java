@@ -32,37 +32,22 @@ final class MaelstromOptions {
     @Option(names = "--rate", paramLabel = "R", description = "requests per second (default: 5)")
     private String rate = "5";
 
-    @Option(
-            names = "--time-limit",
-            paramLabel = "S",
-            description = "seconds of requests (default: 10)")
+    @Option(names = "--time-limit", paramLabel = "S", description = "seconds of requests (default: 10)")
     private String timeLimit = "10";
 
-    @Option(
-            names = "--recovery",
-            paramLabel = "S",
-            description = "seconds until the final reads (default: 10)")
+    @Option(names = "--recovery", paramLabel = "S", description = "seconds until the final reads (default: 10)")
     private String recovery = "10";
 
     @Option(names = "--latency", paramLabel = "MS", description = "between servers (default: 0)")
     private String latency = "0";
 
-    @Option(
-            names = "--latency-dist",
-            paramLabel = "NAME",
-            description = "constant (default), uniform or exponential")
+    @Option(names = "--latency-dist", paramLabel = "NAME", description = "constant (default), uniform or exponential")
     private String distribution = "constant";
 
-    @Option(
-            names = "--nemesis",
-            paramLabel = "partition",
-            description = "split the network from time to time")
+    @Option(names = "--nemesis", paramLabel = "partition", description = "split the network from time to time")
     private @Nullable String nemesis;
 
-    @Option(
-            names = "--nemesis-interval",
-            paramLabel = "S",
-            description = "seconds between its changes (default: 10)")
+    @Option(names = "--nemesis-interval", paramLabel = "S", description = "seconds between its changes (default: 10)")
     private String nemesisInterval = "10";
 
     @Option(
@@ -105,11 +90,7 @@ final class MaelstromOptions {
                 availability.equals("total") ? 1 : number("--availability", availability, 0, 1),
                 choice("topology", topology.equals("tree") ? "tree2" : topology, Topology.values()),
                 Stream.of(models.split(",", -1))
-                        .map(name ->
-                                choice(
-                                        "consistency model",
-                                        name.strip(),
-                                        ConsistencyModel.values()))
+                        .map(name -> choice("consistency model", name.strip(), ConsistencyModel.values()))
                         .max(Comparator.naturalOrder())
                         .orElseThrow(),
                 allLogs);
@@ -117,8 +98,7 @@ final class MaelstromOptions {
 
     private RunSettings.Links links() {
         if (nemesis != null && !nemesis.equals("partition")) {
-            throw new BadInput(
-                    "Onsite has no nemesis %s. Use --nemesis partition.".formatted(nemesis));
+            throw new BadInput("Onsite has no nemesis %s. Use --nemesis partition.".formatted(nemesis));
         }
         Duration interval = seconds(number("--nemesis-interval", nemesisInterval, 0.01, 3_600));
         return new RunSettings.Links(
@@ -135,9 +115,7 @@ final class MaelstromOptions {
     private static <E extends Enum<E>> E choice(String what, String given, E[] choices) {
         List<String> names = Stream.of(choices).map(MaelstromOptions::name).toList();
         if (!names.contains(given)) {
-            throw new BadInput(
-                    "Onsite has no %s %s. Use one of: %s."
-                            .formatted(what, given, String.join(", ", names)));
+            throw new BadInput("Onsite has no %s %s. Use one of: %s.".formatted(what, given, String.join(", ", names)));
         }
         return choices[names.indexOf(given)];
     }
@@ -145,9 +123,7 @@ final class MaelstromOptions {
     private static int whole(String option, String given, int max) {
         int value = given.matches("\\d{1,9}") ? Integer.parseInt(given) : 0;
         if (value < 1 || value > max) {
-            throw new BadInput(
-                    "%s must be a whole number from 1 to %d, not %s."
-                            .formatted(option, max, given));
+            throw new BadInput("%s must be a whole number from 1 to %d, not %s.".formatted(option, max, given));
         }
         return value;
     }
@@ -155,9 +131,8 @@ final class MaelstromOptions {
     private static double number(String option, String given, double min, int max) {
         double value = given.matches("\\d*\\.?\\d+") ? Double.parseDouble(given) : -1;
         if (value < min || value > max) {
-            throw new BadInput(
-                    "%s must be a number from %s to %d, not %s."
-                            .formatted(option, min == 0 ? "0" : String.valueOf(min), max, given));
+            throw new BadInput("%s must be a number from %s to %d, not %s."
+                    .formatted(option, min == 0 ? "0" : String.valueOf(min), max, given));
         }
         return value;
     }

@@ -54,15 +54,11 @@ record MaelstromReport(RunSettings settings, RunReport report) {
             out.println();
             printEnd(out, conclusion.evidence(), LINES_SHOWN);
         }
-        report.logs()
-                .forEach((node, log) -> {
-                    out.println();
-                    out.println(node + "'s standard error ends with:");
-                    printEnd(
-                            out,
-                            log.lines().toList(),
-                            settings.allLogs() ? Integer.MAX_VALUE : 2 * LINES_SHOWN);
-                });
+        report.logs().forEach((node, log) -> {
+            out.println();
+            out.println(node + "'s standard error ends with:");
+            printEnd(out, log.lines().toList(), settings.allLogs() ? Integer.MAX_VALUE : 2 * LINES_SHOWN);
+        });
         if (report.requests().total() > 0) {
             out.println();
             printNumbers(out);
@@ -93,11 +89,7 @@ record MaelstromReport(RunSettings settings, RunReport report) {
                 traffic.messages(),
                 report.messagesPerRequest());
         if (settings.links().partitionInterval().isPresent()) {
-            out.printf(
-                    Locale.ROOT,
-                    "Partitions   %,d; messages lost: %,d%n",
-                    traffic.partitions(),
-                    traffic.dropped());
+            out.printf(Locale.ROOT, "Partitions   %,d; messages lost: %,d%n", traffic.partitions(), traffic.dropped());
         }
         report.latency().ifPresent(it -> out.println("Latency      " + words(it)));
         report.propagation().ifPresent(it -> out.println("Propagation  " + words(it)));

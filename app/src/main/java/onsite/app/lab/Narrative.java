@@ -21,12 +21,7 @@ import onsite.labs.world.Replay;
 /// @param initial what they know before the first row
 /// @param spans from row to row, as are the `arrows`
 record Narrative(
-        String needs,
-        List<String> lanes,
-        List<Change> initial,
-        List<Row> rows,
-        List<Arrow> arrows,
-        List<Span> spans) {
+        String needs, List<String> lanes, List<Change> initial, List<Row> rows, List<Arrow> arrows, List<Span> spans) {
     private static final int NOTES_MAX = 6;
     private static final int DETAILS_MAX = 40;
     private static final int METHODS_MAX = 3;
@@ -75,29 +70,21 @@ record Narrative(
                 narrator.storyline.lanes,
                 narrator.initial,
                 groups.stream()
-                        .map(lines ->
-                                lines.size() == 1
-                                        ? row(lines.getFirst(), narrator.traffic)
-                                        : fold(lines, narrator.traffic))
+                        .map(lines -> lines.size() == 1
+                                ? row(lines.getFirst(), narrator.traffic)
+                                : fold(lines, narrator.traffic))
                         .toList(),
                 arrows(replay, narrator, rowOf),
                 narrator.storyline.spans().stream()
-                        .map(it ->
-                                new Span(
-                                        it.kind(),
-                                        it.server(),
-                                        row(rowOf, it.from()),
-                                        row(rowOf, it.to())))
+                        .map(it -> new Span(it.kind(), it.server(), row(rowOf, it.from()), row(rowOf, it.to())))
                         .toList());
     }
 
     /// The rest happens while the response is on its way to the client.
     private static List<Line> untilTheMistake(List<Line> lines) {
         return lines.reversed().stream()
-                .filter(line ->
-                        line.words().has(Sentence.Tone.WRONG)
-                                || line.marks.stream()
-                                        .anyMatch(mark -> mark.kind() != Mark.Kind.USUAL))
+                .filter(line -> line.words().has(Sentence.Tone.WRONG)
+                        || line.marks.stream().anyMatch(mark -> mark.kind() != Mark.Kind.USUAL))
                 .findFirst()
                 .map(last -> lines.subList(0, last.number + 1))
                 .orElse(lines);
@@ -108,26 +95,21 @@ record Narrative(
     }
 
     private static Row row(Line line, Traffic traffic) {
-        List<String> notes =
-                Stream.concat(
-                                line.notes.stream(),
-                                latest(line.learned.stream()).stream()
-                                        .flatMap(it -> it.note().stream()))
-                        .map(Legible::of)
-                        .toList();
-        Stream<String> messages =
-                Stream.concat(line.arrived.stream(), line.sent.stream())
-                        .map(traffic::journey)
-                        .map(Legible::of);
+        List<String> notes = Stream.concat(
+                        line.notes.stream(),
+                        latest(line.learned.stream()).stream().flatMap(it -> it.note().stream()))
+                .map(Legible::of)
+                .toList();
+        Stream<String> messages = Stream.concat(line.arrived.stream(), line.sent.stream())
+                .map(traffic::journey)
+                .map(Legible::of);
         return new Row(
                 line.number,
                 false,
                 line.at,
                 line.words(),
                 first(notes, NOTES_MAX),
-                first(
-                        Stream.concat(notes.stream().skip(NOTES_MAX), messages).toList(),
-                        DETAILS_MAX),
+                first(Stream.concat(notes.stream().skip(NOTES_MAX), messages).toList(), DETAILS_MAX),
                 latest(line.changes.stream()),
                 line.marks);
     }
@@ -135,14 +117,13 @@ record Narrative(
     private static List<String> first(List<String> all, int count) {
         return all.size() <= count
                 ? all
-                : Stream.concat(
-                                all.stream().limit(count),
-                                Stream.of("and " + (all.size() - count) + " more"))
+                : Stream.concat(all.stream().limit(count), Stream.of("and " + (all.size() - count) + " more"))
                         .toList();
     }
 
     private static Row fold(List<Line> lines, Traffic traffic) {
-        List<Integer> messages = lines.stream().flatMap(line -> line.sent.stream()).toList();
+        List<Integer> messages =
+                lines.stream().flatMap(line -> line.sent.stream()).toList();
         List<String> methods =
                 messages.stream().map(it -> traffic.get(it).method()).distinct().toList();
         int requests = lines.stream().mapToInt(line -> line.requests).sum();
@@ -152,11 +133,10 @@ record Narrative(
             parts.add(Sentence.count(requests, "request", "requests"));
         }
         if (!messages.isEmpty()) {
-            parts.add(
-                    Sentence.count(messages.size(), "message", "messages")
-                            + " ("
-                            + String.join(", ", first(methods, METHODS_MAX))
-                            + (lost == 0 ? ")" : "; " + Sentence.number(lost) + " lost)"));
+            parts.add(Sentence.count(messages.size(), "message", "messages")
+                    + " ("
+                    + String.join(", ", first(methods, METHODS_MAX))
+                    + (lost == 0 ? ")" : "; " + Sentence.number(lost) + " lost)"));
         }
         List<Change> changes = latest(lines.stream().flatMap(line -> line.changes.stream()));
         String steps = Sentence.number(lines.size());
@@ -182,9 +162,8 @@ record Narrative(
     private static List<Change> latest(Stream<Change> changes) {
         var latest = new ArrayList<Change>();
         changes.forEach(change -> {
-            latest.removeIf(old ->
-                    old.server().equals(change.server())
-                            && (change.field().isEmpty() || old.field().equals(change.field())));
+            latest.removeIf(old -> old.server().equals(change.server())
+                    && (change.field().isEmpty() || old.field().equals(change.field())));
             latest.add(change);
         });
         return latest;
@@ -192,9 +171,7 @@ record Narrative(
 
     /// What the servers know after the last row.
     List<Change> finalState() {
-        return latest(
-                Stream.concat(
-                        initial.stream(), rows.stream().flatMap(row -> row.changes.stream())));
+        return latest(Stream.concat(initial.stream(), rows.stream().flatMap(row -> row.changes.stream())));
     }
 
     private static List<Arrow> arrows(Replay replay, Narrator narrator, List<Integer> rowOf) {
@@ -209,12 +186,7 @@ record Narrative(
             int sent = row(rowOf, sending.number);
             if (handling != null) {
                 arrows.add(
-                        new Arrow(
-                                message.from(),
-                                message.to(),
-                                sent,
-                                row(rowOf, handling.number),
-                                Arrow.Fate.HANDLED));
+                        new Arrow(message.from(), message.to(), sent, row(rowOf, handling.number), Arrow.Fate.HANDLED));
             } else if (message.arrived() == Replay.LOST) {
                 arrows.add(new Arrow(message.from(), message.to(), sent, sent, Arrow.Fate.LOST));
             } else {

@@ -55,12 +55,9 @@ final class Narrator {
         news = new News(replay, turns, traffic);
         requests = new ClientLines(replay, turns, storyline);
         setbacks = new Setbacks(replay, storyline);
-        showsDisks =
-                replay.faults().stream()
-                                .anyMatch(it ->
-                                        it.kind() == Fault.Kind.CRASH
-                                                || it.kind() == Fault.Kind.SLOW_DISK)
-                        || replay.events().stream().anyMatch(DiskNotes::isAboutDisks);
+        showsDisks = replay.faults().stream()
+                        .anyMatch(it -> it.kind() == Fault.Kind.CRASH || it.kind() == Fault.Kind.SLOW_DISK)
+                || replay.events().stream().anyMatch(DiskNotes::isAboutDisks);
     }
 
     static Narrator of(Replay replay) {
@@ -79,8 +76,7 @@ final class Narrator {
         }
         due.forEach(each -> each.tell().run());
         if (!replay.wrong().isEmpty()
-                && replay.requests().stream()
-                        .noneMatch(it -> it.wrong() && it.end() >= replay.end())) {
+                && replay.requests().stream().noneMatch(it -> it.wrong() && it.end() >= replay.end())) {
             storyline
                     .add(replay.end(), "wrong")
                     .weigh(Weight.ESSENTIAL)
@@ -102,9 +98,7 @@ final class Narrator {
 
     private void stopRecording() {
         Line line = storyline.add(replay.recordedUntil(), "unrecorded").weigh(Weight.ESSENTIAL);
-        line.say(
-                Sentence.of(
-                        "Too much happens to record it all. From here on, you see only requests and faults."));
+        line.say(Sentence.of("Too much happens to record it all. From here on, you see only requests and faults."));
         storyline.lanes.forEach(server -> line.changes.add(new Change(server, "", UNRECORDED)));
     }
 
@@ -126,15 +120,12 @@ final class Narrator {
             speak(index, turn).ifPresent(own -> storyline.involve(turn.server(), own));
             return;
         }
-        turn.changed()
-                .forEach((field, value) -> initial.add(new Change(turn.server(), field, value)));
+        turn.changed().forEach((field, value) -> initial.add(new Change(turn.server(), field, value)));
         List<String> notes = turn.notes(showsDisks);
         Optional<Line> spoken = speak(index, turn);
         if (spoken.isPresent() || !notes.isEmpty()) {
             Line line =
-                    spoken.orElseGet(() ->
-                            storyline.together(
-                                    0, "start", turn.server(), "{} starts.", "{} start."));
+                    spoken.orElseGet(() -> storyline.together(0, "start", turn.server(), "{} starts.", "{} start."));
             storyline.involve(turn.server(), line);
             line.weigh(notes.isEmpty() ? Weight.ROUTINE : Weight.NEWS).notes.addAll(notes);
         }
@@ -147,20 +138,17 @@ final class Narrator {
             return;
         }
         Asked request = asked.get();
-        boolean shares =
-                request.last()
-                        && turn.cause() == Turn.Cause.REQUEST
-                        && turn.at() == request.start() + 1
-                        && turn.sent().isEmpty()
-                        && turn.responses().stream()
-                                .map(it -> it.kind() + it.target())
-                                .toList()
-                                .equals(List.of(Event.Kind.REPLY + request.address()));
+        boolean shares = request.last()
+                && turn.cause() == Turn.Cause.REQUEST
+                && turn.at() == request.start() + 1
+                && turn.sent().isEmpty()
+                && turn.responses().stream()
+                        .map(it -> it.kind() + it.target())
+                        .toList()
+                        .equals(List.of(Event.Kind.REPLY + request.address()));
         String topic = "ask " + request.method() + request.arguments();
         Optional<Line> shared =
-                storyline
-                        .same(turn.at(), topic)
-                        .filter(it -> shares && !it.servers.contains(turn.server()));
+                storyline.same(turn.at(), topic).filter(it -> shares && !it.servers.contains(turn.server()));
         Line line = shared.orElseGet(() -> storyline.add(turn.at(), shares ? topic : "ask"));
         requests.arrive(request, turn, line);
         if (turn.cause() == Turn.Cause.REQUEST) {
@@ -178,9 +166,7 @@ final class Narrator {
             return;
         }
         Line line;
-        if (sending != null
-                && traffic.isOnTime(message)
-                && storyline.isQuietSince(turn.server(), sending)) {
+        if (sending != null && traffic.isOnTime(message) && storyline.isQuietSince(turn.server(), sending)) {
             line = sending;
             speak(index, turn).ifPresent(own -> storyline.involve(turn.server(), own));
         } else {
@@ -193,16 +179,13 @@ final class Narrator {
 
     private Line arrive(Turn turn, int message) {
         String topic = "get " + traffic.get(message).method() + " " + traffic.manner(message);
-        Line line =
-                storyline
-                        .same(turn.at(), topic)
-                        .filter(it -> !turn.speaks() && traffic.fit(it.arrived, List.of(message)))
-                        .orElseGet(
-                                () -> storyline.add(turn.at(), turn.speaks() ? "respond" : topic));
+        Line line = storyline
+                .same(turn.at(), topic)
+                .filter(it -> !turn.speaks() && traffic.fit(it.arrived, List.of(message)))
+                .orElseGet(() -> storyline.add(turn.at(), turn.speaks() ? "respond" : topic));
         line.arrived.add(message);
         boolean struck = traffic.isStruck(message) && !traffic.isOnTime(message);
-        return line.sayInstead(traffic.arriving(line.arrived))
-                .weigh(struck ? Weight.ESSENTIAL : Weight.ROUTINE);
+        return line.sayInstead(traffic.arriving(line.arrived)).weigh(struck ? Weight.ESSENTIAL : Weight.ROUTINE);
     }
 
     /// After a timer or a sync.
@@ -218,18 +201,9 @@ final class Narrator {
             keep(index, turn, spoken.get());
         } else if (timer.isPresent() && !turn.isIdle()) {
             Sentence call = Sentence.call(timer.get().method(), timer.get().arguments());
-            keep(
-                    index,
-                    turn,
-                    storyline
-                            .add(turn.at(), "timer")
-                            .say(Sentence.of("{}'s timer calls {}.", server, call)));
+            keep(index, turn, storyline.add(turn.at(), "timer").say(Sentence.of("{}'s timer calls {}.", server, call)));
         } else if (timer.isEmpty() && (showsDisks || !turn.isIdle())) {
-            keep(
-                    index,
-                    turn,
-                    storyline.together(
-                            turn.at(), "sync", server, "{} has synced.", "{} have synced."));
+            keep(index, turn, storyline.together(turn.at(), "sync", server, "{} has synced.", "{} have synced."));
         }
     }
 
@@ -242,11 +216,7 @@ final class Narrator {
             List<Integer> group = groups.getFirst();
             String topic = "send " + traffic.get(group.getFirst()).method();
             Predicate<Line> fits = it -> traffic.fit(it.sent, group);
-            line =
-                    storyline
-                            .same(turn.at(), topic)
-                            .filter(fits)
-                            .orElseGet(() -> storyline.add(turn.at(), topic));
+            line = storyline.same(turn.at(), topic).filter(fits).orElseGet(() -> storyline.add(turn.at(), topic));
             line.sayInstead(send(group, line.sent, line));
         } else if (!groups.isEmpty() || responds) {
             line = storyline.add(turn.at(), "respond");
@@ -281,14 +251,13 @@ final class Narrator {
     private void keep(int index, Turn turn, Line line) {
         String server = turn.server();
         storyline.involve(server, line.weigh(weight(index)));
-        turn.changed()
-                .forEach((field, value) -> {
-                    var change = new Change(server, field, value);
-                    line.changes.add(change);
-                    if (news.learned(index).contains(field)) {
-                        line.learned.add(change);
-                    }
-                });
+        turn.changed().forEach((field, value) -> {
+            var change = new Change(server, field, value);
+            line.changes.add(change);
+            if (news.learned(index).contains(field)) {
+                line.learned.add(change);
+            }
+        });
         line.notes.addAll(turn.notes(showsDisks));
     }
 }

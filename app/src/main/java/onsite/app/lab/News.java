@@ -78,15 +78,15 @@ final class News {
         var latest = new HashMap<String, Integer>();
         for (int i = 0; i < turns.size(); i++) {
             Turn turn = turns.get(i);
-            int before =
-                    turn.cause() == Turn.Cause.SYNC ? latest.getOrDefault(turn.server(), -1) : -1;
+            int before = turn.cause() == Turn.Cause.SYNC ? latest.getOrDefault(turn.server(), -1) : -1;
             causes.add(turn.step().map(step -> senders.get(step.message())).orElse(before));
             latest.put(turn.server(), i);
             for (int message : turn.sent()) {
                 senders.put(message, i);
             }
-            learned.add(
-                    turn.changed().keySet().stream().filter(field -> isNew(turn, field)).toList());
+            learned.add(turn.changed().keySet().stream()
+                    .filter(field -> isNew(turn, field))
+                    .toList());
             boolean loses = loses(turn);
             boolean says = says(turn);
             boolean goesOn = before >= 0 && news.get(before);
@@ -109,13 +109,11 @@ final class News {
     }
 
     private boolean says(Turn turn) {
-        boolean says =
-                !turn.printed().isEmpty() && seen.add(turn.server() + " prints " + turn.printed());
+        boolean says = !turn.printed().isEmpty() && seen.add(turn.server() + " prints " + turn.printed());
         for (Event event : turn.events()) {
             says |= event.kind() == Event.Kind.REPLY;
-            says |=
-                    event.kind() == Event.Kind.LOG
-                            && seen.add(turn.server() + " logs " + event.target() + event.text());
+            says |= event.kind() == Event.Kind.LOG
+                    && seen.add(turn.server() + " logs " + event.target() + event.text());
         }
         return says;
     }
@@ -131,7 +129,10 @@ final class News {
                 fresh |= first && contents.getOrDefault(kind(message), Set.of()).size() <= CHANGES;
             }
         }
-        long faults = replay.faults().stream().map(Fault::at).filter(at -> at <= turn.at()).count();
+        long faults = replay.faults().stream()
+                .map(Fault::at)
+                .filter(at -> at <= turn.at())
+                .count();
         return lost && (losses.merge(faults, 1, Integer::sum) <= LOSSES || fresh);
     }
 }

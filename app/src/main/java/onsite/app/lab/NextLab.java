@@ -23,18 +23,17 @@ final class NextLab {
                 .filter(id -> !remembered.isDone(id))
                 .findFirst()
                 .flatMap(visit.practice().exercises()::find)
-                .map(next ->
-                        new NextStep(
-                                Optional.of(next.id()),
-                                next.name(),
-                                next.question(),
-                                Sketch.of(next),
-                                next.minutes(),
-                                next.group(),
-                                remembered.unsolved().containsKey(next.id()) ? "Continue" : "Start",
-                                Exercises.address(next.id()),
-                                Optional.empty(),
-                                false))
+                .map(next -> new NextStep(
+                        Optional.of(next.id()),
+                        next.name(),
+                        next.question(),
+                        Sketch.of(next),
+                        next.minutes(),
+                        next.group(),
+                        remembered.unsolved().containsKey(next.id()) ? "Continue" : "Start",
+                        Exercises.address(next.id()),
+                        Optional.empty(),
+                        false))
                 .or(() -> visit.next(Task.exercise(done)));
     }
 }

@@ -48,34 +48,29 @@ public record Outcome(
         return switch (read(judgement)) {
             case LabResult.Passed passed -> passed(passed, scope);
             case LabResult.Failed failed ->
-                    new Outcome(
-                            Verdict.WRONG_ANSWER,
-                            scope instanceof Scope.Custom ? "This story goes wrong" : "Bug found",
-                            scope instanceof Scope.Custom
-                                    ? ""
-                                    : "Onsite tried "
-                                            + Sentence.count(
-                                                    failed.passed() + 1L, "story", "stories")
-                                            + ".",
-                            Legible.of(failed.sentence()),
-                            failed.line(),
-                            failed.repeats() ? "" : VARIES,
-                            List.of(),
-                            Optional.of(failed.shown().replay()));
+                new Outcome(
+                        Verdict.WRONG_ANSWER,
+                        scope instanceof Scope.Custom ? "This story goes wrong" : "Bug found",
+                        scope instanceof Scope.Custom
+                                ? ""
+                                : "Onsite tried " + Sentence.count(failed.passed() + 1L, "story", "stories") + ".",
+                        Legible.of(failed.sentence()),
+                        failed.line(),
+                        failed.repeats() ? "" : VARIES,
+                        List.of(),
+                        Optional.of(failed.shown().replay()));
             case LabResult.Refused _ -> said(Verdict.COMPILE_ERROR, "Can't run", "");
-            case LabResult.Undecided(String sentence) ->
-                    said(Verdict.JUDGE_ERROR, "Undecided", Legible.of(sentence));
+            case LabResult.Undecided(String sentence) -> said(Verdict.JUDGE_ERROR, "Undecided", Legible.of(sentence));
         };
     }
 
     /// What plays the story of a judgement again; empty if it has none.
     static Optional<Scope> story(Judgement judgement) {
-        Optional<LabResult.Shown> shown =
-                switch (read(judgement)) {
-                    case LabResult.Passed passed -> passed.shown();
-                    case LabResult.Failed failed -> Optional.of(failed.shown());
-                    case LabResult.Refused _, LabResult.Undecided _ -> Optional.empty();
-                };
+        Optional<LabResult.Shown> shown = switch (read(judgement)) {
+            case LabResult.Passed passed -> passed.shown();
+            case LabResult.Failed failed -> Optional.of(failed.shown());
+            case LabResult.Refused _, LabResult.Undecided _ -> Optional.empty();
+        };
         return shown.map(it -> new Scope.Custom(List.of(it.story().json())));
     }
 
@@ -84,8 +79,7 @@ public record Outcome(
         try {
             return LabGrader.read(judgement);
         } catch (IllegalArgumentException | NoSuchElementException e) {
-            return new LabResult.Undecided(
-                    "Onsite can't read the details of this result. Submit the code again.");
+            return new LabResult.Undecided("Onsite can't read the details of this result. Submit the code again.");
         }
     }
 
@@ -100,22 +94,17 @@ public record Outcome(
                     undecided ? Verdict.JUDGE_ERROR : Verdict.ACCEPTED,
                     undecided ? "Undecided" : "No bug in this story",
                     "",
-                    undecided
-                            ? "Onsite can't tell whether the responses in this story are right."
-                            : "",
+                    undecided ? "Onsite can't tell whether the responses in this story are right." : "",
                     0,
                     "That was only one story, and different timing may still break your code. Submit it to try them all.",
                     List.of(),
                     passed.shown().map(LabResult.Shown::replay));
         }
-        String gist =
-                "Onsite found no bug in "
-                        + Sentence.count(passed.stories(), "story", "stories")
-                        + (passed.undecided() == 0
-                                ? "."
-                                : ", and couldn't decide "
-                                        + Sentence.number(passed.undecided())
-                                        + " of them.");
+        String gist = "Onsite found no bug in "
+                + Sentence.count(passed.stories(), "story", "stories")
+                + (passed.undecided() == 0
+                        ? "."
+                        : ", and couldn't decide " + Sentence.number(passed.undecided()) + " of them.");
         boolean counts = scope instanceof Scope.All;
         return new Outcome(
                 Verdict.ACCEPTED,
@@ -139,7 +128,6 @@ public record Outcome(
     }
 
     private static String amount(double value, String unit) {
-        return (BigDecimal.valueOf(value).stripTrailingZeros().toPlainString() + " " + unit)
-                .strip();
+        return (BigDecimal.valueOf(value).stripTrailingZeros().toPlainString() + " " + unit).strip();
     }
 }

@@ -71,8 +71,7 @@ final class RabbitOrderQueue implements OrderQueue {
         try {
             talk(() -> {
                 channel.confirmSelect();
-                channel.queueDeclare(
-                        name, true, false, false, Map.of("x-expires", UNUSED_MILLIS_MAX));
+                channel.queueDeclare(name, true, false, false, Map.of("x-expires", UNUSED_MILLIS_MAX));
             });
             consumer = subscribe();
         } catch (BadInput e) {
@@ -83,8 +82,7 @@ final class RabbitOrderQueue implements OrderQueue {
 
     private static BadInput silent(Exception cause) {
         return new BadInput(
-                "RabbitMQ doesn't respond. See whether it's running: ./onsite system engines status",
-                cause);
+                "RabbitMQ doesn't respond. See whether it's running: ./onsite system engines status", cause);
     }
 
     private static void talk(Talk talk) {
@@ -108,9 +106,7 @@ final class RabbitOrderQueue implements OrderQueue {
 
     private Channel subscribe() {
         Channel channel = open();
-        talk(() ->
-                channel.basicConsume(
-                        name, false, (_, message) -> arrivals.add(arrival(message)), _ -> {}));
+        talk(() -> channel.basicConsume(name, false, (_, message) -> arrivals.add(arrival(message)), _ -> {}));
         return channel;
     }
 
@@ -125,8 +121,10 @@ final class RabbitOrderQueue implements OrderQueue {
 
     @Override
     public void publish(long id, String body) {
-        var properties =
-                new BasicProperties.Builder().deliveryMode(PERSISTENT).messageId("" + id).build();
+        var properties = new BasicProperties.Builder()
+                .deliveryMode(PERSISTENT)
+                .messageId("" + id)
+                .build();
         talk(() -> {
             publisher.basicPublish("", name, properties, body.getBytes(StandardCharsets.UTF_8));
             publisher.waitForConfirmsOrDie(WAIT_MILLIS_MAX);

@@ -30,13 +30,8 @@ public record Sentence(List<Piece> pieces) {
         var joined = new ArrayList<Piece>();
         for (Piece next : pieces) {
             boolean same =
-                    !joined.isEmpty()
-                            && joined.getLast().code == next.code
-                            && joined.getLast().tone == next.tone;
-            joined.add(
-                    same
-                            ? new Piece(joined.removeLast().text + next.text, next.code, next.tone)
-                            : next);
+                    !joined.isEmpty() && joined.getLast().code == next.code && joined.getLast().tone == next.tone;
+            joined.add(same ? new Piece(joined.removeLast().text + next.text, next.code, next.tone) : next);
         }
         pieces = List.copyOf(joined);
     }
@@ -53,7 +48,8 @@ public record Sentence(List<Piece> pieces) {
                 pieces.add(new Piece(Legible.of(parts[i].toString()), false, Tone.PLAIN));
             }
         }
-        return new Sentence(pieces.stream().filter(piece -> !piece.text.isEmpty()).toList());
+        return new Sentence(
+                pieces.stream().filter(piece -> !piece.text.isEmpty()).toList());
     }
 
     static Sentence code(String text) {
@@ -70,10 +66,7 @@ public record Sentence(List<Piece> pieces) {
     static String call(String method, String arguments, int length) {
         return arguments.length() <= 2
                 ? method
-                : method
-                        + "("
-                        + Text.cut(value(arguments.substring(1, arguments.length() - 1)), length)
-                        + ")";
+                : method + "(" + Text.cut(value(arguments.substring(1, arguments.length() - 1)), length) + ")";
     }
 
     /// JSON as people write it, such as `{n1: 2, n2: 0}`. Its middle may be missing.
@@ -114,7 +107,8 @@ public record Sentence(List<Piece> pieces) {
     }
 
     Sentence in(Tone tone) {
-        return new Sentence(pieces.stream().map(it -> new Piece(it.text, it.code, tone)).toList());
+        return new Sentence(
+                pieces.stream().map(it -> new Piece(it.text, it.code, tone)).toList());
     }
 
     boolean has(Tone tone) {

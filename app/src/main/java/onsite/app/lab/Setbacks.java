@@ -28,10 +28,7 @@ record Setbacks(Replay replay, Storyline storyline) {
         ends.addAll(beginnings);
         if (!replay.faults().isEmpty()) {
             int at = replay.calmSince();
-            ends.add(
-                    new Due(
-                            at,
-                            () -> tell(at, Sentence.of("From here on, there are no new faults."))));
+            ends.add(new Due(at, () -> tell(at, Sentence.of("From here on, there are no new faults."))));
         }
         return ends;
     }
@@ -48,59 +45,46 @@ record Setbacks(Replay replay, Storyline storyline) {
         String amount = Sentence.millis(fault.amount());
         switch (fault.kind()) {
             case CRASH -> {
-                if (fault.at() > replay.recordedUntil()
-                        && !storyline.is(Span.Kind.DOWN, fault.server())) {
+                if (fault.at() > replay.recordedUntil() && !storyline.is(Span.Kind.DOWN, fault.server())) {
                     crash(fault.at(), fault.server(), List.of());
                 }
             }
             case PAUSE -> {
-                if (!storyline.is(Span.Kind.DOWN, fault.server())
-                        && !storyline.is(Span.Kind.PAUSED, fault.server())) {
+                if (!storyline.is(Span.Kind.DOWN, fault.server()) && !storyline.is(Span.Kind.PAUSED, fault.server())) {
                     Line line = strike(fault, "{} pauses.", fault.server());
                     storyline.involve(fault.server(), line);
                     storyline.begin(Span.Kind.PAUSED, fault.server(), fault, line);
                 }
             }
             case CUT -> {
-                Line line =
-                        strike(
-                                fault,
-                                "The network cuts off {} from the others{}.",
-                                storyline.names(fault.servers()),
-                                fault.until() == Fault.FOREVER ? ", for good" : "");
+                Line line = strike(
+                        fault,
+                        "The network cuts off {} from the others{}.",
+                        storyline.names(fault.servers()),
+                        fault.until() == Fault.FOREVER ? ", for good" : "");
                 if (replay.messages().stream().anyMatch(message -> isCaught(message, fault))) {
                     line.say(Sentence.of("That also stops messages on their way."));
                 }
-                fault.servers()
-                        .forEach(server -> storyline.begin(Span.Kind.CUT, server, fault, line));
+                fault.servers().forEach(server -> storyline.begin(Span.Kind.CUT, server, fault, line));
             }
             case LOST -> link(fault, "drops", "");
             case LATE -> link(fault, "delays", " by " + amount);
             case TWICE -> link(fault, "duplicates", "");
-            case SLOW_DISK ->
-                    strike(
-                            fault,
-                            "{}, {}'s syncs take {} longer.",
-                            during(fault),
-                            fault.server(),
-                            amount);
+            case SLOW_DISK -> strike(fault, "{}, {}'s syncs take {} longer.", during(fault), fault.server(), amount);
             case CLOCK -> strike(fault, "{}'s clock jumps back by {}.", fault.server(), amount);
-            case SAME_LUCK ->
-                    strike(fault, "{}, all servers draw the same random numbers.", during(fault));
+            case SAME_LUCK -> strike(fault, "{}, all servers draw the same random numbers.", during(fault));
             case FULL_DISK ->
-                    strike(
-                            fault,
-                            "{}, {}'s disk is full: another program has left {}.",
-                            during(fault),
-                            fault.server(),
-                            fault.amount() == 0
-                                    ? "no room"
-                                    : "room for only " + DiskNotes.bytes(fault.amount()));
+                strike(
+                        fault,
+                        "{}, {}'s disk is full: another program has left {}.",
+                        during(fault),
+                        fault.server(),
+                        fault.amount() == 0 ? "no room" : "room for only " + DiskNotes.bytes(fault.amount()));
             case REORDERED ->
-                    strike(
-                            fault,
-                            "{}'s disk saves the latest writes first. Only a sync between two writes keeps them in order.",
-                            fault.server());
+                strike(
+                        fault,
+                        "{}'s disk saves the latest writes first. Only a sync between two writes keeps them in order.",
+                        fault.server());
             case TORN -> {} // the crash tells it
         }
     }
@@ -114,8 +98,7 @@ record Setbacks(Replay replay, Storyline storyline) {
 
     /// If it hits only a few messages, their own lines say so.
     private void link(Fault fault, String verb, String amount) {
-        if (Traffic.hits(replay, fault).size() > Traffic.FEW
-                || fault.at() > replay.recordedUntil()) {
+        if (Traffic.hits(replay, fault).size() > Traffic.FEW || fault.at() > replay.recordedUntil()) {
             strike(
                     fault,
                     "{}, the network {} what {} sends to {}{}.",
@@ -128,9 +111,7 @@ record Setbacks(Replay replay, Storyline storyline) {
     }
 
     private String during(Fault fault) {
-        return fault.until() > replay.end()
-                ? "From now on"
-                : "Until " + Sentence.millis(fault.until());
+        return fault.until() > replay.end() ? "From now on" : "Until " + Sentence.millis(fault.until());
     }
 
     private void end(Fault fault) {
@@ -138,36 +119,25 @@ record Setbacks(Replay replay, Storyline storyline) {
         switch (fault.kind()) {
             case CRASH -> {
                 if (at > replay.recordedUntil() && storyline.is(Span.Kind.DOWN, fault.server())) {
-                    restart(at, fault.server())
-                            .changes
-                            .add(new Change(fault.server(), "", Narrator.UNRECORDED));
+                    restart(at, fault.server()).changes.add(new Change(fault.server(), "", Narrator.UNRECORDED));
                 }
             }
             case PAUSE -> {
                 if (storyline.is(Span.Kind.PAUSED, fault.server())
-                        && lasting(fault).stream()
-                                .noneMatch(it -> it.server().equals(fault.server()))) {
+                        && lasting(fault).stream().noneMatch(it -> it.server().equals(fault.server()))) {
                     Line line = tell(at, Sentence.of("{} resumes.", fault.server()));
                     storyline.involve(fault.server(), line);
                     storyline.end(Span.Kind.PAUSED, fault.server(), line);
                 }
             }
             case CUT -> {
-                Sentence words =
-                        lasting(fault).isEmpty()
-                                ? Sentence.of("The network works again.")
-                                : Sentence.of(
-                                        "The cut around {} ends.",
-                                        storyline.names(fault.servers()));
+                Sentence words = lasting(fault).isEmpty()
+                        ? Sentence.of("The network works again.")
+                        : Sentence.of("The cut around {} ends.", storyline.names(fault.servers()));
                 storyline.end(Span.Kind.CUT, fault, tell(at, words));
             }
             case CLOCK ->
-                    tell(
-                            at,
-                            Sentence.of(
-                                    "{}'s clock jumps ahead by {}.",
-                                    fault.server(),
-                                    Sentence.millis(fault.amount())));
+                tell(at, Sentence.of("{}'s clock jumps ahead by {}.", fault.server(), Sentence.millis(fault.amount())));
             case FULL_DISK -> tell(at, Sentence.of("{}'s disk has room again.", fault.server()));
             case LOST, LATE, TWICE, SLOW_DISK, SAME_LUCK, TORN, REORDERED -> {}
         }
@@ -184,18 +154,14 @@ record Setbacks(Replay replay, Storyline storyline) {
     void crash(int at, String server, List<Replay.Event> events) {
         Optional<String> files = events.stream().findFirst().map(Replay.Event::text);
         boolean service = replay.services().contains(server);
-        Line line =
-                service
-                        ? storyline.together(at, "down", server, "{} goes down.", "{} go down.")
-                        : storyline.together(at, "crash", server, "{} crashes.", "{} crash.");
+        Line line = service
+                ? storyline.together(at, "down", server, "{} goes down.", "{} go down.")
+                : storyline.together(at, "crash", server, "{} crashes.", "{} crash.");
         line.weigh(Weight.ESSENTIAL).sayInstead(line.words().in(Tone.FAULT));
         line.changes.add(new Change(server, "", "is down"));
         DiskNotes.losses(events).forEach(loss -> line.say(loss.in(Tone.FAULT)));
         files.filter(_ -> !service)
-                .map(json ->
-                        json.equals("{}")
-                                ? "is empty"
-                                : "has " + Text.cut(Sentence.value(json), DISK_MAX))
+                .map(json -> json.equals("{}") ? "is empty" : "has " + Text.cut(Sentence.value(json), DISK_MAX))
                 .ifPresent(disk -> line.notes.add(server + "'s disk " + disk));
         storyline.end(Span.Kind.PAUSED, server, line);
         storyline.end(Span.Kind.ASKED, server, line);

@@ -14,8 +14,7 @@ import onsite.app.web.Html;
 /// @param crowded whether it has too many lanes to fit beside the words on a phone
 /// @param initial what the servers know before the first row, as `changes` of a [Row]
 /// @param servers what they know after the last one
-public record StoryView(
-        Html head, boolean crowded, String initial, List<Row> rows, List<Server> servers) {
+public record StoryView(Html head, boolean crowded, String initial, List<Row> rows, List<Server> servers) {
     private static final int LANES_MAX = 5;
 
     /// @param unfold the address that opens it; empty unless it's a fold
@@ -66,15 +65,13 @@ public record StoryView(
 
     private static String json(List<Change> changes) {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
-        changes.forEach(
-                it -> json.addArray().add(it.server()).add(Legible.of(it.field())).add(value(it)));
+        changes.forEach(it ->
+                json.addArray().add(it.server()).add(Legible.of(it.field())).add(value(it)));
         return json.toString();
     }
 
     private static String value(Change change) {
-        return change.field().isEmpty()
-                ? change.value()
-                : Legible.of(Sentence.value(change.value()));
+        return change.field().isEmpty() ? change.value() : Legible.of(Sentence.value(change.value()));
     }
 
     private static Server server(String name, List<Change> known) {

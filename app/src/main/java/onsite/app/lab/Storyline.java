@@ -39,7 +39,8 @@ final class Storyline {
     private final Map<String, Integer> latest = new HashMap<>();
 
     Storyline(Replay replay) {
-        lanes = Stream.concat(replay.servers().stream(), replay.services().stream()).toList();
+        lanes = Stream.concat(replay.servers().stream(), replay.services().stream())
+                .toList();
     }
 
     Line add(int at, String topic) {
@@ -60,8 +61,7 @@ final class Storyline {
     Line together(int at, String topic, String server, String one, String many) {
         Line line = same(at, topic).orElseGet(() -> add(at, topic));
         involve(server, line);
-        return line.sayInstead(
-                Sentence.of(line.servers.size() == 1 ? one : many, names(line.servers)));
+        return line.sayInstead(Sentence.of(line.servers.size() == 1 ? one : many, names(line.servers)));
     }
 
     void involve(String server, Line line) {
@@ -83,23 +83,18 @@ final class Storyline {
 
     /// Ends the spans of a server, or those with this reason.
     void end(Span.Kind kind, Object serverOrWhy, Line line) {
-        open.entrySet()
-                .removeIf(each -> {
-                    Key key = each.getKey();
-                    boolean ends =
-                            key.kind == kind
-                                    && (key.server.equals(serverOrWhy)
-                                            || key.why.equals(serverOrWhy));
-                    if (ends) {
-                        spans.add(new Span(kind, key.server, each.getValue(), line.number));
-                    }
-                    return ends;
-                });
+        open.entrySet().removeIf(each -> {
+            Key key = each.getKey();
+            boolean ends = key.kind == kind && (key.server.equals(serverOrWhy) || key.why.equals(serverOrWhy));
+            if (ends) {
+                spans.add(new Span(kind, key.server, each.getValue(), line.number));
+            }
+            return ends;
+        });
     }
 
     boolean is(Span.Kind kind, String server) {
-        return open.keySet().stream()
-                .anyMatch(key -> key.kind == kind && key.server.equals(server));
+        return open.keySet().stream().anyMatch(key -> key.kind == kind && key.server.equals(server));
     }
 
     List<Span> spans() {

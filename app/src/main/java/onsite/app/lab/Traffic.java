@@ -71,15 +71,13 @@ final class Traffic {
 
     boolean isOnTime(int index) {
         Message message = get(index);
-        return !message.again()
-                && handled.getOrDefault(index, -1) == message.sent() + Network.MILLISECONDS;
+        return !message.again() && handled.getOrDefault(index, -1) == message.sent() + Network.MILLISECONDS;
     }
 
     /// Whether neither it nor a copy arrives.
     boolean isLost(int index) {
         boolean copied = index + 1 < replay.messages().size() && get(index + 1).again();
-        return get(index).arrived() == Replay.LOST
-                && (!copied || get(index + 1).arrived() == Replay.LOST);
+        return get(index).arrived() == Replay.LOST && (!copied || get(index + 1).arrived() == Replay.LOST);
     }
 
     boolean isDelayed(int index) {
@@ -91,7 +89,8 @@ final class Traffic {
         var groups = new LinkedHashMap<String, List<Integer>>();
         for (int message : messages) {
             if (!get(message).again()) {
-                groups.computeIfAbsent(get(message).method(), _ -> new ArrayList<>()).add(message);
+                groups.computeIfAbsent(get(message).method(), _ -> new ArrayList<>())
+                        .add(message);
             }
         }
         return List.copyOf(groups.values());
@@ -120,10 +119,7 @@ final class Traffic {
     private Sentence what(List<Integer> messages) {
         Message first = get(messages.getFirst());
         if (repeat(messages)) {
-            return Sentence.of(
-                    "{} {} messages",
-                    Sentence.number(messages.size()),
-                    Sentence.code(first.method()));
+            return Sentence.of("{} {} messages", Sentence.number(messages.size()), Sentence.code(first.method()));
         }
         return each(messages, Message::arguments).size() == 1
                 ? Sentence.call(first.method(), first.arguments())
@@ -133,19 +129,17 @@ final class Traffic {
     /// @param messages with the same method, which [#fit]
     Sentence sending(List<Integer> messages) {
         var sentences = new ArrayList<Sentence>();
-        sentences.add(
-                Sentence.of(
-                        each(messages, Message::from).size() == 1
-                                ? "{} sends {} to {}."
-                                : "{} send {} to {}.",
-                        names(messages, Message::from),
-                        what(messages),
-                        names(messages, Message::to)));
-        fate(messages, messages.stream().filter(this::isLost).toList(), "lost")
-                .ifPresent(sentences::add);
+        sentences.add(Sentence.of(
+                each(messages, Message::from).size() == 1 ? "{} sends {} to {}." : "{} send {} to {}.",
+                names(messages, Message::from),
+                what(messages),
+                names(messages, Message::to)));
+        fate(messages, messages.stream().filter(this::isLost).toList(), "lost").ifPresent(sentences::add);
         fate(
                         messages,
-                        messages.stream().filter(it -> isDelayed(it) && !isLost(it)).toList(),
+                        messages.stream()
+                                .filter(it -> isDelayed(it) && !isLost(it))
+                                .toList(),
                         "delayed")
                 .ifPresent(sentences::add);
         return Sentence.joined(sentences);
@@ -161,11 +155,10 @@ final class Traffic {
         } else if (repeat(all)) {
             which = Sentence.number(some.size()) + " of them";
         } else {
-            which =
-                    (some.size() == 1 ? "The one " : "The ones ")
-                            + (each(all, Message::from).size() > 1
-                                    ? "from " + names(some, Message::from)
-                                    : "to " + names(some, Message::to));
+            which = (some.size() == 1 ? "The one " : "The ones ")
+                    + (each(all, Message::from).size() > 1
+                            ? "from " + names(some, Message::from)
+                            : "to " + names(some, Message::to));
         }
         Sentence words = Sentence.of(some.size() == 1 ? "{} gets {}." : "{} get {}.", which, fate);
         return Optional.of(some.stream().anyMatch(this::isStruck) ? words.in(Tone.FAULT) : words);
@@ -183,22 +176,19 @@ final class Traffic {
     /// @param messages with the same method and [#manner], which [#fit]
     Sentence arriving(List<Integer> messages) {
         String manner = manner(messages.getFirst());
-        Sentence gets =
-                Sentence.of(
-                        each(messages, Message::to).size() == 1
-                                ? "{} gets {} from {}"
-                                : "{} get {} from {}",
-                        names(messages, Message::to),
-                        what(messages),
-                        names(messages, Message::from));
+        Sentence gets = Sentence.of(
+                each(messages, Message::to).size() == 1 ? "{} gets {} from {}" : "{} get {} from {}",
+                names(messages, Message::to),
+                what(messages),
+                names(messages, Message::from));
         return switch (manner) {
             case "" -> Sentence.of("{}.", gets);
             case "again" -> Sentence.of("{} a second time.", gets).in(Tone.FAULT);
             case "copy" -> Sentence.of("{}, as a duplicate.", gets).in(Tone.FAULT);
             default ->
-                    messages.stream().anyMatch(this::isDelayed)
-                            ? Sentence.of("Only now, {}, {}.", gets, manner).in(Tone.FAULT)
-                            : Sentence.of("{}, {}.", gets, manner);
+                messages.stream().anyMatch(this::isDelayed)
+                        ? Sentence.of("Only now, {}, {}.", gets, manner).in(Tone.FAULT)
+                        : Sentence.of("{}, {}.", gets, manner);
         };
     }
 
@@ -213,10 +203,9 @@ final class Traffic {
             end = "still on its way at the end";
         } else {
             int called = handled.getOrDefault(index, arrived);
-            end =
-                    "arrived at "
-                            + Sentence.millis(arrived)
-                            + (called == arrived ? "" : ", handled at " + Sentence.millis(called));
+            end = "arrived at "
+                    + Sentence.millis(arrived)
+                    + (called == arrived ? "" : ", handled at " + Sentence.millis(called));
         }
         return "%s to %s: %s, %s at %s, %s"
                 .formatted(

@@ -16,13 +16,7 @@ import onsite.labs.world.Replay.Step;
 ///
 /// @param step empty unless a handler is called
 /// @param sent indices into the replay's messages
-record Turn(
-        Cause cause,
-        int at,
-        String server,
-        Optional<Step> step,
-        List<Integer> sent,
-        List<Event> events) {
+record Turn(Cause cause, int at, String server, Optional<Step> step, List<Integer> sent, List<Event> events) {
 
     enum Cause {
         START,
@@ -42,9 +36,7 @@ record Turn(
         int steps = 0;
         int messages = 0;
         for (Event event : replay.events()) {
-            for (;
-                    messages < Math.min(event.messagesBefore(), replay.messages().size());
-                    messages++) {
+            for (; messages < Math.min(event.messagesBefore(), replay.messages().size()); messages++) {
                 steps = send(replay, messages, steps, turns, down);
             }
             steps = call(replay, steps, event.stepsBefore(), turns, down);
@@ -57,8 +49,7 @@ record Turn(
         return turns;
     }
 
-    private static int send(
-            Replay replay, int message, int steps, List<Turn> turns, Set<String> down) {
+    private static int send(Replay replay, int message, int steps, List<Turn> turns, Set<String> down) {
         int called = call(replay, steps, replay.messages().get(message).step() + 1, turns, down);
         turns.getLast().sent.add(message);
         return called;
@@ -70,14 +61,8 @@ record Turn(
         for (; next < Math.min(to, replay.steps().size()); next++) {
             Step step = replay.steps().get(next);
             down.remove(step.server());
-            turns.add(
-                    new Turn(
-                            cause(step),
-                            step.at(),
-                            step.server(),
-                            Optional.of(step),
-                            new ArrayList<>(),
-                            new ArrayList<>()));
+            turns.add(new Turn(
+                    cause(step), step.at(), step.server(), Optional.of(step), new ArrayList<>(), new ArrayList<>()));
         }
         return next;
     }
@@ -86,9 +71,7 @@ record Turn(
         if (step.method().equals(Call.START)) {
             return Cause.START;
         }
-        return !step.request().isEmpty()
-                ? Cause.REQUEST
-                : step.message() >= 0 ? Cause.MESSAGE : Cause.TIMER;
+        return !step.request().isEmpty() ? Cause.REQUEST : step.message() >= 0 ? Cause.MESSAGE : Cause.TIMER;
     }
 
     private static void add(Event event, List<Turn> turns, Set<String> down) {
@@ -104,13 +87,7 @@ record Turn(
     }
 
     private static Turn after(Cause cause, Event event) {
-        return new Turn(
-                cause,
-                event.at(),
-                event.server(),
-                Optional.empty(),
-                new ArrayList<>(),
-                new ArrayList<>());
+        return new Turn(cause, event.at(), event.server(), Optional.empty(), new ArrayList<>(), new ArrayList<>());
     }
 
     Map<String, String> changed() {
@@ -149,20 +126,16 @@ record Turn(
         printed().lines().forEach(text -> notes.add(server + " prints: " + text));
         for (Event event : events) {
             String value = Text.cut(event.text(), Line.NOTE_MAX);
-            String note =
-                    switch (event.kind()) {
-                        case LOG ->
-                                "logs "
-                                        + Sentence.call(
-                                                event.target(), event.text(), Line.NOTE_MAX);
-                        case APPEND -> "appends " + value + " to " + event.target();
-                        case WRITE -> DiskNotes.written(event);
-                        case READ -> DiskNotes.read(event);
-                        case FULL -> DiskNotes.refused(event);
-                        case RENAME -> "renames " + event.target() + " to " + value;
-                        case DELETE -> "deletes " + event.target();
-                        case REPLY, REFUSE, SYNC, CRASH, LOSS -> "";
-                    };
+            String note = switch (event.kind()) {
+                case LOG -> "logs " + Sentence.call(event.target(), event.text(), Line.NOTE_MAX);
+                case APPEND -> "appends " + value + " to " + event.target();
+                case WRITE -> DiskNotes.written(event);
+                case READ -> DiskNotes.read(event);
+                case FULL -> DiskNotes.refused(event);
+                case RENAME -> "renames " + event.target() + " to " + value;
+                case DELETE -> "deletes " + event.target();
+                case REPLY, REFUSE, SYNC, CRASH, LOSS -> "";
+            };
             if (!note.isEmpty() && (showsDisks || event.kind() == Event.Kind.LOG)) {
                 notes.add(server + " " + note);
             }

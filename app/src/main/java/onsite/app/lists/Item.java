@@ -39,7 +39,8 @@ public record Item(
 
     /// As in the panel, if it's the next step: the plan knows that a review takes less time.
     public int minutes() {
-        return next.map(NextStep::minutes).orElseGet(() -> exercise.orElseThrow().minutes());
+        return next.map(NextStep::minutes)
+                .orElseGet(() -> exercise.orElseThrow().minutes());
     }
 
     Item in(String group) {

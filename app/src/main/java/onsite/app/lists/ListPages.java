@@ -56,63 +56,50 @@ public final class ListPages implements Routes {
         Visit visit = house.visit(context);
         NextSteps steps = visit.next();
         Optional<Integer> chosen = minutes(context.queryParam("minutes"));
-        chosen.ifPresent(
-                minutes -> context.cookie(MINUTES_COOKIE, minutes.toString(), YEAR_SECONDS));
-        int minutes =
-                chosen.or(() -> minutes(context.cookie(MINUTES_COOKIE)))
-                        .orElseGet(steps::usualMinutes);
+        chosen.ifPresent(minutes -> context.cookie(MINUTES_COOKIE, minutes.toString(), YEAR_SECONDS));
+        int minutes = chosen.or(() -> minutes(context.cookie(MINUTES_COOKIE))).orElseGet(steps::usualMinutes);
         var standings = Standings.of(visit, Optional.empty(), running.get(), house.now());
-        CardQueue cards =
-                CardQueue.of(
-                        standings.remembered(),
-                        OwnDeck.with(house.decks(), visit.journal()),
-                        visit.practice().exercises(),
-                        house.now(),
-                        visit.practice().zone());
-        List<PracticeView.Tile> tiles =
-                Area.shown(visit.practice().exercises()).stream()
-                        .map(area -> PracticeView.Tile.of(area, standings, cards))
-                        .toList();
+        CardQueue cards = CardQueue.of(
+                standings.remembered(),
+                OwnDeck.with(house.decks(), visit.journal()),
+                visit.practice().exercises(),
+                house.now(),
+                visit.practice().zone());
+        List<PracticeView.Tile> tiles = Area.shown(visit.practice().exercises()).stream()
+                .map(area -> PracticeView.Tile.of(area, standings, cards))
+                .toList();
         var view = new PracticeView(minutes, steps.within(minutes), tiles);
         house.show(context, "lists/practice", "Practice", Chrome.Section.PRACTICE, view);
     }
 
     private static Optional<Integer> minutes(@Nullable String text) {
-        return NextSteps.MINUTES.stream().filter(each -> each.toString().equals(text)).findFirst();
+        return NextSteps.MINUTES.stream()
+                .filter(each -> each.toString().equals(text))
+                .findFirst();
     }
 
     private void list(Context context, String kind) {
         Visit visit = house.visit(context);
-        Area area =
-                Area.all(visit.practice().exercises()).stream()
-                        .filter(each -> each.kinds().contains(kind))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        404,
-                                        "Nothing to practice here",
-                                        "The Practice page lists every kind of exercise."));
+        Area area = Area.all(visit.practice().exercises()).stream()
+                .filter(each -> each.kinds().contains(kind))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(
+                        404, "Nothing to practice here", "The Practice page lists every kind of exercise."));
         if (!area.address().equals(context.path().replaceFirst("/$", ""))) {
             context.redirect(area.address(), HttpStatus.SEE_OTHER);
             return;
         }
-        Optional<ProblemQuery> query =
-                Optional.of(query(context)).filter(_ -> kind.equals(ExerciseId.PROBLEM));
+        Optional<ProblemQuery> query = Optional.of(query(context)).filter(_ -> kind.equals(ExerciseId.PROBLEM));
         if (query.filter(ProblemQuery::onlySearches).isPresent()) {
             context.redirect(SearchPages.address(query.orElseThrow().text()), HttpStatus.SEE_OTHER);
             return;
         }
-        ListView view =
-                ListView.of(
-                        area,
-                        Standings.of(
-                                visit,
-                                query.flatMap(ProblemQuery::language),
-                                running.get(),
-                                house.now()),
-                        visit.next().among(area.kinds()),
-                        query.map(asked -> problems(visit, asked)),
-                        query.isPresent() ? house.catalog().packageDiagnostics().size() : 0);
+        ListView view = ListView.of(
+                area,
+                Standings.of(visit, query.flatMap(ProblemQuery::language), running.get(), house.now()),
+                visit.next().among(area.kinds()),
+                query.map(asked -> problems(visit, asked)),
+                query.isPresent() ? house.catalog().packageDiagnostics().size() : 0);
         house.show(context, "lists/list", view.title(), Chrome.Section.PRACTICE, view);
     }
 
@@ -133,13 +120,12 @@ public final class ListPages implements Routes {
 
     private void random(Context context) {
         ProblemQuery query = query(context);
-        String language = query.language().map(chosen -> "?language=" + chosen.id()).orElse("");
+        String language =
+                query.language().map(chosen -> "?language=" + chosen.id()).orElse("");
         // Another one each time: a browser must ask again.
         context.header("Cache-Control", "no-store")
                 .redirect(
-                        RandomProblem.of(
-                                        problems(house.visit(context), query).rows(),
-                                        house.random())
+                        RandomProblem.of(problems(house.visit(context), query).rows(), house.random())
                                 .map(row -> ProblemQuery.PATH + "/" + row.slug() + language)
                                 .orElse(query.address()),
                         HttpStatus.SEE_OTHER);

@@ -34,57 +34,36 @@ public record ListView(
 
     /// @param tally such as `8 of 40`
     /// @param unit of the tally, for screen readers
-    public record Chapter(
-            String id, String name, String tally, String unit, boolean open, List<Item> items) {}
+    public record Chapter(String id, String name, String tally, String unit, boolean open, List<Item> items) {}
 
     /// A long list opens the chapter of the next step, unless that's many cards at once. A short
     /// one opens all but the finished chapters, and a filtered one opens all.
     static ListView of(
-            Area area,
-            Standings standings,
-            Optional<NextStep> next,
-            Optional<ProblemList> problems,
-            int mistakes) {
+            Area area, Standings standings, Optional<NextStep> next, Optional<ProblemList> problems, int mistakes) {
         List<Exercise> all = area.exercises();
         boolean pictures = all.size() <= PICTURES_MAX;
-        Optional<Set<String>> only =
-                problems.filter(list -> list.query().filtered())
-                        .map(list ->
-                                list.rows().stream()
-                                        .map(ProblemList.Row::slug)
-                                        .collect(Collectors.toSet()));
-        Predicate<Exercise> fits =
-                each ->
-                        only.map(slugs ->
-                                        each.id().is(ExerciseId.PROBLEM)
-                                                && slugs.contains(each.id().slug().text()))
-                                .orElse(true);
+        Optional<Set<String>> only = problems.filter(list -> list.query().filtered())
+                .map(list -> list.rows().stream().map(ProblemList.Row::slug).collect(Collectors.toSet()));
+        Predicate<Exercise> fits = each -> only.map(slugs -> each.id().is(ExerciseId.PROBLEM)
+                        && slugs.contains(each.id().slug().text()))
+                .orElse(true);
         Optional<NextStep> panel = next.filter(_ -> only.isEmpty());
-        Predicate<Exercise> isNext =
-                each -> !each.isBrief() && panel.filter(step -> step.is(each.id())).isPresent();
+        Predicate<Exercise> isNext = each ->
+                !each.isBrief() && panel.filter(step -> step.is(each.id())).isPresent();
         List<Chapter> chapters = new ArrayList<>();
         for (Area.Chapter chapter : area.chapters()) {
             List<Exercise> some = chapter.exercises().stream().filter(fits).toList();
-            List<Item> items =
-                    some.stream()
-                            .filter(each -> !(pictures && isNext.test(each)))
-                            .map(each -> standings.item(each, panel.filter(_ -> isNext.test(each))))
-                            .toList();
-            boolean open =
-                    only.isPresent()
-                            || (pictures
-                                    ? standings.done(some) < some.size()
-                                    : some.stream().anyMatch(isNext));
+            List<Item> items = some.stream()
+                    .filter(each -> !(pictures && isNext.test(each)))
+                    .map(each -> standings.item(each, panel.filter(_ -> isNext.test(each))))
+                    .toList();
+            boolean open = only.isPresent()
+                    || (pictures
+                            ? standings.done(some) < some.size()
+                            : some.stream().anyMatch(isNext));
             if (!items.isEmpty()) {
                 String id = chapter.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-                chapters.add(
-                        new Chapter(
-                                id,
-                                chapter.name(),
-                                standings.tally(some),
-                                standings.unit(some),
-                                open,
-                                items));
+                chapters.add(new Chapter(id, chapter.name(), standings.tally(some), standings.unit(some), open, items));
             }
         }
         List<Exercise> shown = all.stream().filter(fits).toList();

@@ -17,16 +17,11 @@ public record PracticeView(int minutes, Optional<NextStep> next, List<Tile> tile
 
     /// @param tally such as `23 of 200`, or `5 due, 10 new` for cards
     /// @param unit of the tally, for screen readers
-    public record Tile(
-            String name,
-            String address,
-            Sketch sketch,
-            String tally,
-            String unit,
-            String question) {
+    public record Tile(String name, String address, Sketch sketch, String tally, String unit, String question) {
         static Tile of(Area area, Standings standings, CardQueue cards) {
             List<Exercise> exercises = area.exercises();
-            boolean due = exercises.getFirst().id().is(ExerciseId.CARD) && !cards.due().isEmpty();
+            boolean due = exercises.getFirst().id().is(ExerciseId.CARD)
+                    && !cards.due().isEmpty();
             String question = area.listing().question();
             return new Tile(
                     area.name(),

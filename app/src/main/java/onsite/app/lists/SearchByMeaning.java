@@ -57,8 +57,7 @@ final class SearchByMeaning {
     /// Its thread ends when there's nothing to do.
     private static Executor oneThread() {
         var threads = Thread.ofPlatform().daemon().name("preparing-search").factory();
-        return new ThreadPoolExecutor(
-                0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+        return new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
     }
 
     /// Finds nothing without the model, or if the words found what was wanted.
@@ -77,15 +76,14 @@ final class SearchByMeaning {
         }
         float[] wanted = models.embedder().orElseThrow().embed(typed);
         List<Exercise> known = byWords.stream().map(Found::exercise).toList();
-        List<Exercise> closest =
-                all.stream()
-                        .map(each -> Map.entry(each, similarity(wanted, each)))
-                        .filter(each -> each.getValue() >= SIMILAR)
-                        .filter(each -> !known.contains(each.getKey()))
-                        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                        .limit(RESULTS_MAX)
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<Exercise> closest = all.stream()
+                .map(each -> Map.entry(each, similarity(wanted, each)))
+                .filter(each -> each.getValue() >= SIMILAR)
+                .filter(each -> !known.contains(each.getKey()))
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .limit(RESULTS_MAX)
+                .map(Map.Entry::getKey)
+                .toList();
         return new Similar(closest, partial);
     }
 
@@ -129,9 +127,6 @@ final class SearchByMeaning {
     private static String about(Exercise exercise) {
         String text = exercise.isBrief() ? "" : exercise.text().replace("`", "");
         return String.join(
-                " ",
-                exercise.name() + ".",
-                exercise.question(),
-                text.substring(0, Math.min(text.length(), BEGINNING)));
+                " ", exercise.name() + ".", exercise.question(), text.substring(0, Math.min(text.length(), BEGINNING)));
     }
 }

@@ -81,10 +81,7 @@ public final class SearchPages implements Routes {
         Map<String, String> areas = new LinkedHashMap<>();
         for (Area area : Area.shown(visit.practice().exercises())) {
             all.add(page(area.name(), "Lists", area.address(), "The whole list", ""));
-            area.listing()
-                    .links()
-                    .forEach(link ->
-                            all.add(page(link.name(), area.name(), link.address(), "", "")));
+            area.listing().links().forEach(link -> all.add(page(link.name(), area.name(), link.address(), "", "")));
             all.addAll(area.exercises());
             area.kinds().forEach(kind -> areas.put(kind, area.name()));
         }
@@ -92,22 +89,17 @@ public final class SearchPages implements Routes {
         boolean hasWords = typed.codePoints().anyMatch(Character::isLetterOrDigit);
         List<Found> exact = hasWords ? house.search().find(all.stream(), typed) : List.of();
         String meant = hasWords ? meant(all, typed, exact) : typed;
-        List<Found> matches =
-                meant.equals(typed) ? exact : house.search().find(all.stream(), meant);
+        List<Found> matches = meant.equals(typed) ? exact : house.search().find(all.stream(), meant);
         var standings = Standings.of(visit, Optional.empty(), Optional.empty(), house.now());
-        List<Item> items =
-                matches.stream()
-                        .sorted(
-                                Comparator.comparing(SearchPages::tier)
-                                        .thenComparingInt(found ->
-                                                kinds.indexOf(found.exercise().id().kind())))
-                        .map(found -> item(found, standings, areas))
-                        .toList();
-        Similar similar =
-                hasWords ? byMeaning.beside(matches, exercises(all), typed) : Similar.NONE;
-        Stream<Item> more =
-                similar.exercises().stream()
-                        .map(each -> standings.item(each, Optional.empty()).in(SIMILAR));
+        List<Item> items = matches.stream()
+                .sorted(Comparator.comparing(SearchPages::tier)
+                        .thenComparingInt(
+                                found -> kinds.indexOf(found.exercise().id().kind())))
+                .map(found -> item(found, standings, areas))
+                .toList();
+        Similar similar = hasWords ? byMeaning.beside(matches, exercises(all), typed) : Similar.NONE;
+        Stream<Item> more = similar.exercises().stream()
+                .map(each -> standings.item(each, Optional.empty()).in(SIMILAR));
         List<Item> shown = Stream.concat(items.stream(), more).toList();
         var view = new SearchView(typed, meant, shown, similar.partial());
         house.show(context, "lists/search", view.title(), Chrome.Section.PRACTICE, view);
@@ -134,13 +126,10 @@ public final class SearchPages implements Routes {
         if (found.filter(rank -> rank != Rank.IN_TEXT || !typed.contains(" ")).isPresent()) {
             return typed;
         }
-        Spelling words =
-                spelling.get(all, () -> new Spelling(all.stream().flatMap(SearchPages::texts)));
+        Spelling words = spelling.get(all, () -> new Spelling(all.stream().flatMap(SearchPages::texts)));
         return words.guesses(typed).stream()
                 .flatMap(guess ->
-                        best(house.search().find(all.stream(), guess))
-                                .map(rank -> Map.entry(guess, rank))
-                                .stream())
+                        best(house.search().find(all.stream(), guess)).map(rank -> Map.entry(guess, rank)).stream())
                 .filter(guess -> found.isEmpty() || guess.getValue() == Rank.NAMED)
                 .min(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
@@ -153,11 +142,7 @@ public final class SearchPages implements Routes {
 
     private static Stream<String> texts(Exercise exercise) {
         return Stream.of(
-                        List.of(
-                                exercise.name(),
-                                exercise.group(),
-                                exercise.question(),
-                                exercise.text()),
+                        List.of(exercise.name(), exercise.group(), exercise.question(), exercise.text()),
                         exercise.aliases(),
                         exercise.topics())
                 .flatMap(List::stream);
@@ -190,15 +175,13 @@ public final class SearchPages implements Routes {
                 "/mocks#" + company.slug(),
                 "Its rounds, and what its interviewers look for",
                 Stream.concat(
-                                company.focus().stream()
-                                        .map(trait -> trait.name() + ": " + trait.meaning()),
+                                company.focus().stream().map(trait -> trait.name() + ": " + trait.meaning()),
                                 company.style().stream())
                         .collect(Collectors.joining(" ")));
     }
 
     private static Exercise page(Handout handout) {
-        String text =
-                handout.text().replaceAll("\\[(.*?)]\\(.*?\\)", "$1").replaceAll("[|#]|---", "");
+        String text = handout.text().replaceAll("\\[(.*?)]\\(.*?\\)", "$1").replaceAll("[|#]|---", "");
         return page(handout.title(), "Handouts", handout.address(), handout.about(), text);
     }
 
@@ -207,12 +190,9 @@ public final class SearchPages implements Routes {
         return page(list.name(), "Lists", address, "The coding problems on this list", "");
     }
 
-    private static Exercise page(
-            String name, String kind, String address, String about, String text) {
+    private static Exercise page(String name, String kind, String address, String about, String text) {
         String slug =
-                address.toLowerCase(Locale.ROOT)
-                        .replaceAll("[^a-z0-9]+", "-")
-                        .replaceAll("^-|-$", "");
+                address.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
         return new Exercise(
                 new ExerciseId(PAGE, new Slug(slug)),
                 name,

@@ -18,15 +18,12 @@ public record SearchView(String typed, String meant, List<Item> items, boolean p
         if (typed.isEmpty()) {
             return "Search";
         }
-        String count =
-                items.isEmpty() ? "No results" : Words.count(items.size(), "result", "results");
+        String count = items.isEmpty() ? "No results" : Words.count(items.size(), "result", "results");
         return count + " for “" + Wording.shortened(meant) + "”";
     }
 
     /// The results by kind, starting with the kind of the best one.
     public Map<String, List<Item>> groups() {
-        return items.stream()
-                .collect(
-                        Collectors.groupingBy(Item::kind, LinkedHashMap::new, Collectors.toList()));
+        return items.stream().collect(Collectors.groupingBy(Item::kind, LinkedHashMap::new, Collectors.toList()));
     }
 }

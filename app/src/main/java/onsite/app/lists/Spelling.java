@@ -23,9 +23,7 @@ final class Spelling {
     private final Map<String, Long> counts;
 
     Spelling(Stream<String> texts) {
-        counts =
-                texts.flatMap(Spelling::words)
-                        .collect(Collectors.groupingBy(word -> word, Collectors.counting()));
+        counts = texts.flatMap(Spelling::words).collect(Collectors.groupingBy(word -> word, Collectors.counting()));
     }
 
     private static Stream<String> words(String text) {
@@ -36,10 +34,9 @@ final class Spelling {
     /// with one word changed, because a typo can also spell another word.
     List<String> guesses(String text) {
         List<String> typed = words(text).limit(WORDS_MAX).toList();
-        List<String> likeliest =
-                typed.stream()
-                        .map(word -> isKnown(word) ? word : near(word).findFirst().orElse(word))
-                        .toList();
+        List<String> likeliest = typed.stream()
+                .map(word -> isKnown(word) ? word : near(word).findFirst().orElse(word))
+                .toList();
         var guesses = new LinkedHashSet<String>();
         guesses.add(String.join(" ", likeliest));
         for (int i = 0; i < typed.size(); i++) {
@@ -67,9 +64,8 @@ final class Spelling {
             near = within(2, word);
         }
         return near.stream()
-                .sorted(
-                        Comparator.comparingLong((String known) -> -counts.getOrDefault(known, 0L))
-                                .thenComparing(Comparator.naturalOrder()));
+                .sorted(Comparator.comparingLong((String known) -> -counts.getOrDefault(known, 0L))
+                        .thenComparing(Comparator.naturalOrder()));
     }
 
     private List<String> within(int slipsMax, String word) {
@@ -89,8 +85,7 @@ final class Spelling {
                     slips[i][j] = i + j;
                     continue;
                 }
-                int replaced =
-                        slips[i - 1][j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
+                int replaced = slips[i - 1][j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
                 slips[i][j] = Math.min(replaced, 1 + Math.min(slips[i - 1][j], slips[i][j - 1]));
                 if (i > 1
                         && j > 1

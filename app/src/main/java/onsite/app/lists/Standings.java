@@ -22,15 +22,9 @@ import onsite.exercise.Language;
 ///
 /// @param submitted determines the state of coding problems, and what was tried
 /// @param running the slug of the system that is running
-record Standings(
-        Remembered remembered,
-        Progress submitted,
-        Optional<String> running,
-        Instant now,
-        ZoneId zone) {
+record Standings(Remembered remembered, Progress submitted, Optional<String> running, Instant now, ZoneId zone) {
 
-    static Standings of(
-            Visit visit, Optional<Language> language, Optional<String> running, Instant now) {
+    static Standings of(Visit visit, Optional<Language> language, Optional<String> running, Instant now) {
         return new Standings(
                 visit.practice().now(),
                 Progress.in(language, visit.journal().history().standings()),
@@ -46,9 +40,7 @@ record Standings(
         if (remembered.isDone(id)) {
             return State.SOLVED;
         }
-        boolean tried =
-                isRunning(id)
-                        || Stage.ids(id).stream().anyMatch(submitted.exercises()::containsKey);
+        boolean tried = isRunning(id) || Stage.ids(id).stream().anyMatch(submitted.exercises()::containsKey);
         return tried ? State.TRIED : State.NEW;
     }
 
@@ -57,13 +49,17 @@ record Standings(
     }
 
     int done(List<Exercise> exercises) {
-        return (int) exercises.stream().filter(each -> state(each.id()) == State.SOLVED).count();
+        return (int) exercises.stream()
+                .filter(each -> state(each.id()) == State.SOLVED)
+                .count();
     }
 
     /// Such as `8 of 40`, or `40` if none is done. Running a system is never done, so those don't
     /// count.
     String tally(List<Exercise> exercises) {
-        long total = exercises.stream().filter(each -> !each.id().is(SystemShelf.KIND)).count();
+        long total = exercises.stream()
+                .filter(each -> !each.id().is(SystemShelf.KIND))
+                .count();
         int done = done(exercises);
         return done == 0 ? String.valueOf(exercises.size()) : done + " of " + total;
     }
@@ -82,16 +78,15 @@ record Standings(
     Item item(Exercise exercise, Optional<NextStep> next) {
         ExerciseId id = exercise.id();
         State state = state(id);
-        String standing =
-                switch (state) {
-                    case NEW -> "";
-                    case TRIED -> isRunning(id) ? "Running" : "Started";
-                    case SOLVED ->
-                            remembered
-                                    .of(id)
-                                    .map(known -> SelfRating.state(known, now, zone))
-                                    .orElse("Done");
-                };
+        String standing = switch (state) {
+            case NEW -> "";
+            case TRIED -> isRunning(id) ? "Running" : "Started";
+            case SOLVED ->
+                remembered
+                        .of(id)
+                        .map(known -> SelfRating.state(known, now, zone))
+                        .orElse("Done");
+        };
         return new Item(
                 Exercises.address(id),
                 Excerpt.plain(exercise.name()),

@@ -13,16 +13,14 @@ import onsite.listening.questions.TypedQuestion;
 
 /// A clarifying question and the interviewer's reply, as lines of a [Conversation].
 final class AskedLines {
-    private static final List<String> UNCLEAR =
-            List.of(
-                    "I'm not sure what you mean. Could you put it differently?",
-                    "Sorry, I don't quite follow. Can you say that another way?",
-                    "I'm not sure I got that. If it's a detail, tell me what you'd assume.");
+    private static final List<String> UNCLEAR = List.of(
+            "I'm not sure what you mean. Could you put it differently?",
+            "Sorry, I don't quite follow. Can you say that another way?",
+            "I'm not sure I got that. If it's a detail, tell me what you'd assume.");
 
     private AskedLines() {}
 
-    static List<Line> of(
-            RoundItem.Asked each, Map<Integer, Question> questions, List<RoundItem.Asked> all) {
+    static List<Line> of(RoundItem.Asked each, Map<Integer, Question> questions, List<RoundItem.Asked> all) {
         Question answered = each.index().map(questions::get).orElse(null);
         if (answered == null) {
             return each.text().isEmpty() // for a suggestion that no longer exists
@@ -34,31 +32,24 @@ final class AskedLines {
         if (askedAgain && each.text().isEmpty()) {
             return List.of(); // it moves to the end; only what was typed always stays
         }
-        String id = askedAgain ? "reply-" + each.seq() : "answer-" + each.index().orElseThrow();
+        String id =
+                askedAgain ? "reply-" + each.seq() : "answer-" + each.index().orElseThrow();
         String words = each.text().isEmpty() ? answered.question() : each.text();
         return List.of(
                 Line.mine(each.seq(), words),
                 Line.theirs(
-                        each.seq(),
-                        id,
-                        TypedQuestion.answer(words, each.index().orElseThrow(), answered)));
+                        each.seq(), id, TypedQuestion.answer(words, each.index().orElseThrow(), answered)));
     }
 
-    private static Line unclear(
-            RoundItem.Asked asked, Map<Integer, Question> questions, List<RoundItem.Asked> all) {
+    private static Line unclear(RoundItem.Asked asked, Map<Integer, Question> questions, List<RoundItem.Asked> all) {
         List<Choice> choices = choices(questions, asked.maybe());
         boolean quotes = choices.stream().allMatch(each -> Quotes.isQuote(each.number()));
-        String reply =
-                switch (choices.size()) {
-                    case 0 -> UNCLEAR.get(all.indexOf(asked) % UNCLEAR.size());
-                    case 1 ->
-                            quotes
-                                    ? "Do you mean this part of the statement?"
-                                    : "Do you mean this?";
-                    default -> "Do you mean one of these?";
-                };
-        return new Line(
-                asked.seq(), "reply-" + asked.seq(), false, Markdown.render(reply), choices);
+        String reply = switch (choices.size()) {
+            case 0 -> UNCLEAR.get(all.indexOf(asked) % UNCLEAR.size());
+            case 1 -> quotes ? "Do you mean this part of the statement?" : "Do you mean this?";
+            default -> "Do you mean one of these?";
+        };
+        return new Line(asked.seq(), "reply-" + asked.seq(), false, Markdown.render(reply), choices);
     }
 
     static List<Choice> choices(Map<Integer, Question> questions, List<Integer> numbers) {

@@ -35,12 +35,7 @@ final class Briefs {
     /// @param asks what the candidate reads, as Markdown
     /// @param secrets what only the interviewer knows; its signals describe a strong answer
     /// @param reference the drawing of a good design; empty for a problem
-    record Brief(
-            String name,
-            String asks,
-            Optional<Problem> problem,
-            Interview secrets,
-            String reference) {}
+    record Brief(String name, String asks, Optional<Problem> problem, Interview secrets, String reference) {}
 
     Briefs(House house) {
         this.house = house;
@@ -48,9 +43,7 @@ final class Briefs {
 
     Brief of(SharedRound shared) {
         return find(shared.item().plan().exercise())
-                .orElseThrow(() ->
-                        new Refusal(
-                                410, "No such exercise", "This exercise is no longer in Onsite."));
+                .orElseThrow(() -> new Refusal(410, "No such exercise", "This exercise is no longer in Onsite."));
     }
 
     Optional<Brief> find(ExerciseId id) {
@@ -75,9 +68,7 @@ final class Briefs {
                         answers,
                         interview.hints(),
                         interview.followUps(),
-                        Stream.concat(
-                                        RoundParts.strong(problem).stream(),
-                                        interview.signals().stream())
+                        Stream.concat(RoundParts.strong(problem).stream(), interview.signals().stream())
                                 .toList()),
                 "");
     }
@@ -87,8 +78,7 @@ final class Briefs {
         List<String> strong = new ArrayList<>();
         design.estimates().stream()
                 .filter(each -> design.counts(each) && each.expected().containsKey(LEVEL))
-                .forEach(
-                        estimate -> strong.add(estimate.label() + ": " + expected(estimate) + "."));
+                .forEach(estimate -> strong.add(estimate.label() + ": " + expected(estimate) + "."));
         List.of(design.api(), design.data(), design.tradeOffs()).forEach(strong::addAll);
         return new Brief(
                 design.title(),
@@ -110,8 +100,7 @@ final class Briefs {
     /// To two digits, such as `about 7,000/s` or `about 2.7 TB`.
     private static String expected(Estimate estimate) {
         BigDecimal value =
-                BigDecimal.valueOf(estimate.expected().getOrDefault(LEVEL, 0.0))
-                        .round(new MathContext(2));
+                BigDecimal.valueOf(estimate.expected().getOrDefault(LEVEL, 0.0)).round(new MathContext(2));
         NumberFormat format = NumberFormat.getInstance(Locale.US);
         format.setMaximumFractionDigits(6);
         String unit = estimate.unit();

@@ -22,26 +22,22 @@ import onsite.listening.questions.Understanding;
 public final class Clarifications {
     private static final String HEADING = "\n## Constraints\n";
 
-    private static final Pattern SIZE =
-            Pattern.compile(
-                    "(?i)\\bconstraints\\b|\\binput size\\b|^what are the limits"
-                            + "|^how many \\w+ (?:at most|are there|can there be)\\W*$"
-                            + "|^how (?:large|big|long) (?:is|can) the "
-                            + "(?:input|array|list|string|text|tree|graph|grid)(?: be| get)?\\W*$");
+    private static final Pattern SIZE = Pattern.compile("(?i)\\bconstraints\\b|\\binput size\\b|^what are the limits"
+            + "|^how many \\w+ (?:at most|are there|can there be)\\W*$"
+            + "|^how (?:large|big|long) (?:is|can) the "
+            + "(?:input|array|list|string|text|tree|graph|grid)(?: be| get)?\\W*$");
 
     private Clarifications() {}
 
     /// Which question the candidate means. The constraints answer a plain question about size,
     /// unless a prepared one clearly does.
-    public static Meant meant(
-            Understanding understanding, String typed, Map<Integer, Question> questions) {
+    public static Meant meant(Understanding understanding, String typed, Map<Integer, Question> questions) {
         Optional<Integer> quoted = quoted(typed, questions);
         if (quoted.isPresent()) {
             return new Meant(true, List.of(quoted.get()));
         }
         Meant meant = understanding.meant(typed, questions);
-        boolean size =
-                SIZE.matcher(typed).find() && questions.containsKey(TypedQuestion.CONSTRAINTS);
+        boolean size = SIZE.matcher(typed).find() && questions.containsKey(TypedQuestion.CONSTRAINTS);
         return !meant.sure() && size ? new Meant(true, List.of(TypedQuestion.CONSTRAINTS)) : meant;
     }
 
@@ -50,11 +46,9 @@ public final class Clarifications {
     static Optional<Integer> quoted(String typed, Map<Integer, Question> questions) {
         String words = words(typed);
         return questions.entrySet().stream()
-                .filter(each ->
-                        words(each.getValue().question()).equals(words)
-                                || (each.getKey() != TypedQuestion.CONSTRAINTS
-                                        && each.getValue().phrasings().stream()
-                                                .anyMatch(p -> words(p).equals(words))))
+                .filter(each -> words(each.getValue().question()).equals(words)
+                        || (each.getKey() != TypedQuestion.CONSTRAINTS
+                                && each.getValue().phrasings().stream().anyMatch(p -> words(p).equals(words))))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
@@ -72,9 +66,7 @@ public final class Clarifications {
         int constraints = problem.statement().indexOf(HEADING);
         if (constraints >= 0) {
             String text = problem.statement().substring(constraints + HEADING.length());
-            questions.put(
-                    TypedQuestion.CONSTRAINTS,
-                    constraints("Here's what you can rely on:\n" + text));
+            questions.put(TypedQuestion.CONSTRAINTS, constraints("Here's what you can rely on:\n" + text));
         }
         questions.putAll(Quotes.of(statement(problem)));
         questions.putAll(Quotes.of(problem.examples()));

@@ -66,12 +66,9 @@ public final class CodingViews {
 
     private CodingView view(RoundState round, RoundItem item, Problem problem) {
         boolean debugging = item.plan().type() == RoundType.DEBUGGING;
-        List<Draft> drafts =
-                sessions.codes(round.id()).stream()
-                        .filter(draft ->
-                                draft.editor() instanceof Editor.OfRound editor
-                                        && editor.item() == item.index())
-                        .toList();
+        List<Draft> drafts = sessions.codes(round.id()).stream()
+                .filter(draft -> draft.editor() instanceof Editor.OfRound editor && editor.item() == item.index())
+                .toList();
         List<EditorCode> codes = codes(problem, drafts, debugging);
         List<StoredSubmission> runs = runs(item);
         return new CodingView(
@@ -84,16 +81,15 @@ public final class CodingViews {
                 item.stage() == Conversation.COMPLEXITY && item.plan().type() == RoundType.CODING,
                 item.complexity(),
                 item.tests().stream()
-                        .map(test ->
-                                new CodingView.OwnTest(
-                                        Notation.showInput(problem.signature(), test.input()),
-                                        test.expected()))
+                        .map(test -> new CodingView.OwnTest(
+                                Notation.showInput(problem.signature(), test.input()), test.expected()))
                         .toList(),
                 InputHelp.of(problem.signature()),
                 problem.examples().isEmpty()
                         ? ""
                         : Notation.showInput(
-                                problem.signature(), problem.examples().getFirst().input()),
+                                problem.signature(),
+                                problem.examples().getFirst().input()),
                 problem.complexity().sizeMeans(),
                 TimeGoal.of(problem).perCall(),
                 codes,
@@ -113,25 +109,20 @@ public final class CodingViews {
         return new CodingView.Run(
                 stored.id().text(),
                 stored.counts() ? "Submission" : "Test run",
-                stored.judgement()
-                        .map(Judgement::verdict)
-                        .map(VerdictSign::of)
-                        .orElse(VerdictSign.WAITING));
+                stored.judgement().map(Judgement::verdict).map(VerdictSign::of).orElse(VerdictSign.WAITING));
     }
 
     private List<EditorCode> codes(Problem problem, List<Draft> drafts, boolean debugging) {
         List<EditorCode> codes = new ArrayList<>();
         for (Language language : Language.values()) {
-            Optional<String> broken =
-                    debugging ? withAMistake(problem, language) : Optional.empty();
-            codes.add(
-                    EditorCode.of(
-                            language,
-                            available.test(language),
-                            broken.orElseGet(() -> Starters.of(problem.signature(), language)),
-                            drafts.stream()
-                                    .filter(draft -> draft.editor().language() == language)
-                                    .findFirst()));
+            Optional<String> broken = debugging ? withAMistake(problem, language) : Optional.empty();
+            codes.add(EditorCode.of(
+                    language,
+                    available.test(language),
+                    broken.orElseGet(() -> Starters.of(problem.signature(), language)),
+                    drafts.stream()
+                            .filter(draft -> draft.editor().language() == language)
+                            .findFirst()));
         }
         return codes;
     }
@@ -144,20 +135,15 @@ public final class CodingViews {
             return Optional.empty();
         }
         try (Stream<Path> files = Files.list(folder)) {
-            Optional<Path> first =
-                    files.filter(f -> f.toString().endsWith("." + language.extension()))
-                            .sorted()
-                            .findFirst();
+            Optional<Path> first = files.filter(f -> f.toString().endsWith("." + language.extension()))
+                    .sorted()
+                    .findFirst();
             return first.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(
-                            Files.readString(first.get())
-                                    .lines()
-                                    .dropWhile(line ->
-                                            line.isBlank()
-                                                    || line.startsWith("//")
-                                                    || line.startsWith("#"))
-                                    .collect(Collectors.joining("\n", "", "\n")));
+                    : Optional.of(Files.readString(first.get())
+                            .lines()
+                            .dropWhile(line -> line.isBlank() || line.startsWith("//") || line.startsWith("#"))
+                            .collect(Collectors.joining("\n", "", "\n")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -169,11 +155,10 @@ public final class CodingViews {
                 .findFirst()
                 .map(draft -> draft.editor().language().id())
                 .or(() -> usual.get().filter(available).map(Language::id))
-                .or(() ->
-                        codes.stream()
-                                .filter(EditorCode::available)
-                                .map(EditorCode::language)
-                                .findFirst())
+                .or(() -> codes.stream()
+                        .filter(EditorCode::available)
+                        .map(EditorCode::language)
+                        .findFirst())
                 .orElse(Language.JAVA.id());
     }
 }

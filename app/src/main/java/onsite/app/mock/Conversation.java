@@ -27,22 +27,19 @@ import onsite.listening.questions.Quotes;
 /// @param open prepared questions that the candidate hasn't asked yet
 /// @param browsing whether the candidate asked the latest question by choosing it from those
 /// @param awaited what the candidate's language model has yet to say
-public record Conversation(
-        List<Line> lines, List<Choice> open, boolean browsing, Optional<Remarks.Awaited> awaited) {
+public record Conversation(List<Line> lines, List<Choice> open, boolean browsing, Optional<Remarks.Awaited> awaited) {
     /// What the interviewer asks as each stage of a coding interview begins.
-    private static final List<String> STAGES =
-            List.of(
-                    "Take a minute to read the problem. What would you like to know first?",
-                    "How would you solve it? You can start with brute force.",
-                    "Okay, go ahead and code it.",
-                    "How would you test it?",
-                    "What's the time and space complexity?");
+    private static final List<String> STAGES = List.of(
+            "Take a minute to read the problem. What would you like to know first?",
+            "How would you solve it? You can start with brute force.",
+            "Okay, go ahead and code it.",
+            "How would you test it?",
+            "What's the time and space complexity?");
 
     private static final String BUG =
             "This code has a bug. Find it, explain it, and fix it. What would you like to know first?";
 
-    private static final String PER_CALL =
-            "What's the time per call, and how much space do you use?";
+    private static final String PER_CALL = "What's the time per call, and how much space do you use?";
     private static final String PASSES = "Nice, that passes all the tests.";
     private static final String WORKS = "That solves the problem as stated.";
 
@@ -58,8 +55,7 @@ public record Conversation(
     /// @param id on the page
     /// @param mine whether the candidate said it
     /// @param choices what the interviewer thinks the candidate means
-    public record Line(
-            int seq, String id, boolean mine, Html text, List<Choice> choices, String speaker) {
+    public record Line(int seq, String id, boolean mine, Html text, List<Choice> choices, String speaker) {
         private static final String INTERVIEWER = "Interviewer";
 
         Line(int seq, String id, boolean mine, Html text, List<Choice> choices) {
@@ -113,18 +109,14 @@ public record Conversation(
     /// the notes hold an answer.
     static Conversation of(QuestionView question, RoundState round, RoundItem item) {
         List<Line> lines = new ArrayList<>(announcement(round, item));
-        Html asks =
-                question.address().isEmpty()
-                        ? Html.escaped(question.asks())
-                        : Markdown.render(question.asks().strip().split("\n\\s*\n", 2)[0]);
+        Html asks = question.address().isEmpty()
+                ? Html.escaped(question.asks())
+                : Markdown.render(question.asks().strip().split("\n\\s*\n", 2)[0]);
         lines.add(new Line(0, "opening", false, asks, List.of()));
         lines.addAll(said(item));
-        if (!question.followUps().isEmpty()
-                && item.notes().strip().split("\\s+", -1).length >= ANSWER_WORDS) {
-            String more =
-                    "When you're done, I have more questions. Add your answers to your notes.\n\n- ";
-            lines.add(
-                    Line.theirs(0, "follow-ups", more + String.join("\n- ", question.followUps())));
+        if (!question.followUps().isEmpty() && item.notes().strip().split("\\s+", -1).length >= ANSWER_WORDS) {
+            String more = "When you're done, I have more questions. Add your answers to your notes.\n\n- ";
+            lines.add(Line.theirs(0, "follow-ups", more + String.join("\n- ", question.followUps())));
         }
         return new Conversation(lines, List.of(), false);
     }
@@ -145,21 +137,17 @@ public record Conversation(
         for (RoundItem.Sent sent : item.submissions()) {
             sessions.scores()
                     .judgement(sent.id())
-                    .flatMap(judgement ->
-                            judgement.verdict() == Verdict.ACCEPTED
-                                    ? Optional.of(passes(round, item, sent, judgement))
-                                    : reactions.failure(judgement))
-                    .ifPresent(
-                            text -> lines.add(Line.theirs(sent.seq(), "on-" + sent.seq(), text)));
+                    .flatMap(judgement -> judgement.verdict() == Verdict.ACCEPTED
+                            ? Optional.of(passes(round, item, sent, judgement))
+                            : reactions.failure(judgement))
+                    .ifPresent(text -> lines.add(Line.theirs(sent.seq(), "on-" + sent.seq(), text)));
         }
         stage(item, reactions.goal()).filter(_ -> coding).ifPresent(lines::add);
-        item.complexity()
-                .ifPresent(costs -> lines.addAll(complexity(reactions, round, costs, accepted)));
+        item.complexity().ifPresent(costs -> lines.addAll(complexity(reactions, round, costs, accepted)));
         lines.sort(Comparator.comparingInt(Line::seq));
-        List<Integer> open =
-                questions.keySet().stream()
-                        .filter(n -> !Quotes.isQuote(n) && !item.hasAsked(n))
-                        .toList();
+        List<Integer> open = questions.keySet().stream()
+                .filter(n -> !Quotes.isQuote(n) && !item.hasAsked(n))
+                .toList();
         return new Conversation(
                 lines,
                 AskedLines.choices(questions, open),
@@ -169,21 +157,18 @@ public record Conversation(
     /// The event that submitted the first accepted code; after all events if there's none.
     private static int solved(RoundItem item, Sessions sessions) {
         return item.submissions().stream()
-                .filter(sent ->
-                        sessions.scores()
-                                .judgement(sent.id())
-                                .filter(each -> each.verdict() == Verdict.ACCEPTED)
-                                .isPresent())
+                .filter(sent -> sessions.scores()
+                        .judgement(sent.id())
+                        .filter(each -> each.verdict() == Verdict.ACCEPTED)
+                        .isPresent())
                 .mapToInt(RoundItem.Sent::seq)
                 .findFirst()
                 .orElse(Integer.MAX_VALUE);
     }
 
-    private static String passes(
-            RoundState round, RoundItem item, RoundItem.Sent sent, Judgement judgement) {
+    private static String passes(RoundState round, RoundItem item, RoundItem.Sent sent, Judgement judgement) {
         Optional<String> followUp = judgement.followUp().map(Judgement.FollowUp::question);
-        if (item.approaches().stream()
-                .noneMatch(each -> each.seq() < sent.seq() && item.isClear(each))) {
+        if (item.approaches().stream().noneMatch(each -> each.seq() < sent.seq() && item.isClear(each))) {
             return (followUp.isPresent() ? WORKS : PASSES)
                     + " But I still don't know how it works, and I need to. Walk me through it.";
         }
@@ -194,27 +179,21 @@ public record Conversation(
     }
 
     private static List<Line> typed(
-            Reactions reactions,
-            RoundState round,
-            RoundItem.Asked typed,
-            Map<Integer, Question> questions) {
+            Reactions reactions, RoundState round, RoundItem.Asked typed, Map<Integer, Question> questions) {
         int seq = typed.seq();
         return reactions
                 .reply(typed, onward(round, reactions.item()))
-                .map(reply ->
-                        List.of(
-                                Line.mine(seq, typed.text()),
-                                Line.theirs(seq, "reply-" + seq, reply)))
-                .orElseGet(() -> AskedLines.of(typed, questions, reactions.item().asked()));
+                .map(reply -> List.of(Line.mine(seq, typed.text()), Line.theirs(seq, "reply-" + seq, reply)))
+                .orElseGet(
+                        () -> AskedLines.of(typed, questions, reactions.item().asked()));
     }
 
     /// Nobody should spend the whole round on the first of several questions.
     private static List<Line> announcement(RoundState round, RoundItem item) {
         int all = round.items().size();
-        String text =
-                item.index() == 0
-                        ? "I have " + all + " questions for you today. Here's the first one."
-                        : item.index() + 1 == all ? "Here's my last question." : "Next question.";
+        String text = item.index() == 0
+                ? "I have " + all + " questions for you today. Here's the first one."
+                : item.index() + 1 == all ? "Here's my last question." : "Next question.";
         String share = " Let's take about " + item.plan().minutes() + " minutes.";
         return all == 1 ? List.of() : List.of(Line.theirs(0, "announcement", text + share));
     }
@@ -228,10 +207,9 @@ public record Conversation(
     /// The reply to an approach already tells the candidate whether to start coding. The last stage
     /// begins just after the verdict, so its question may already have its answer.
     private static Optional<Line> stage(RoundItem item, TimeGoal goal) {
-        boolean answered =
-                item.stage() <= CODE
-                        ? !item.approaches().isEmpty()
-                        : item.complexitySeq() > 0 && item.complexitySeq() + 1 == item.stageSeq();
+        boolean answered = item.stage() <= CODE
+                ? !item.approaches().isEmpty()
+                : item.complexitySeq() > 0 && item.complexitySeq() + 1 == item.stageSeq();
         if (item.stage() == 0 || item.stage() >= STAGES.size() || answered) {
             return Optional.empty();
         }
@@ -240,15 +218,13 @@ public record Conversation(
         return Optional.of(Line.theirs(item.stageSeq(), "stage", perCall ? PER_CALL : asks));
     }
 
-    private static List<Line> approach(
-            Reactions reactions, RoundItem.Approach approach, int solved) {
+    private static List<Line> approach(Reactions reactions, RoundItem.Approach approach, int solved) {
         int seq = approach.seq();
-        String reply =
-                seq < solved
-                        ? reactions.doubt(approach).orElse(STAGES.get(CODE))
-                        : reactions.item().isClear(approach)
-                                ? "Thanks for walking me through it."
-                                : "I don't follow. What does your code do, step by step?";
+        String reply = seq < solved
+                ? reactions.doubt(approach).orElse(STAGES.get(CODE))
+                : reactions.item().isClear(approach)
+                        ? "Thanks for walking me through it."
+                        : "I don't follow. What does your code do, step by step?";
         boolean last = approach.equals(reactions.item().approaches().getLast());
         String said = (approach.text() + "\n" + Reactions.costs(approach.costs())).strip();
         return List.of(
@@ -259,13 +235,12 @@ public record Conversation(
     private static List<Line> tests(OwnTests tests) {
         List<Line> lines = new ArrayList<>();
         for (RoundItem.OwnTest test : tests.item().tests()) {
-            int run =
-                    tests.item().runs().stream()
-                            .map(RoundItem.Sent::seq)
-                            .filter(seq -> seq > test.seq())
-                            .filter(seq -> tests.of(test, seq) != Tested.NOT_RUN)
-                            .findFirst()
-                            .orElse(test.seq());
+            int run = tests.item().runs().stream()
+                    .map(RoundItem.Sent::seq)
+                    .filter(seq -> seq > test.seq())
+                    .filter(seq -> tests.of(test, seq) != Tested.NOT_RUN)
+                    .findFirst()
+                    .orElse(test.seq());
             Tested tested = tests.of(test, run);
             String id = "test-" + test.seq();
             if (tested == Tested.EXAMPLE) {
@@ -281,40 +256,24 @@ public record Conversation(
 
     /// Once the code works and the candidate knows its cost, the interviewer asks a follow-up.
     private static List<Line> complexity(
-            Reactions reactions,
-            RoundState round,
-            RoundItem.Costs costs,
-            Optional<Attempt> accepted) {
+            Reactions reactions, RoundState round, RoundItem.Costs costs, Optional<Attempt> accepted) {
         RoundItem item = reactions.item();
         int seq = item.complexitySeq();
-        String followUp =
-                reactions.problem().interview().followUps().stream()
-                        .findFirst()
-                        .map(next -> "One more question: " + next.question())
-                        .orElse(onward(round, item));
-        String reply =
-                accepted.filter(code -> code.at().compareTo(item.at(seq)) <= 0)
-                        .map(code -> reactions.doubt(costs, code).orElse("Thanks. " + followUp))
-                        .orElse("Okay. Let's see whether it passes the tests.");
+        String followUp = reactions.problem().interview().followUps().stream()
+                .findFirst()
+                .map(next -> "One more question: " + next.question())
+                .orElse(onward(round, item));
+        String reply = accepted.filter(code -> code.at().compareTo(item.at(seq)) <= 0)
+                .map(code -> reactions.doubt(costs, code).orElse("Thanks. " + followUp))
+                .orElse("Okay. Let's see whether it passes the tests.");
         return List.of(
-                new Line(
-                        seq,
-                        "restated",
-                        true,
-                        Html.escaped("My code takes " + Reactions.costs(costs)),
-                        List.of()),
+                new Line(seq, "restated", true, Html.escaped("My code takes " + Reactions.costs(costs)), List.of()),
                 Line.theirs(seq, "follow-up", reply));
     }
 
     private static List<Line> said(RoundItem item) {
         return item.said().stream()
-                .map(said ->
-                        new Line(
-                                said.seq(),
-                                "said-" + said.seq(),
-                                false,
-                                Html.escaped(said.text()),
-                                List.of()))
+                .map(said -> new Line(said.seq(), "said-" + said.seq(), false, Html.escaped(said.text()), List.of()))
                 .toList();
     }
 
@@ -324,8 +283,6 @@ public record Conversation(
             return List.of();
         }
         Line given = Line.theirs(hint.seq(), "hint-" + hint.index(), texts.get(hint.index()));
-        return hint.given()
-                ? List.of(given)
-                : List.of(Line.mine(hint.seq(), "Could you give me a hint?"), given);
+        return hint.given() ? List.of(given) : List.of(Line.mine(hint.seq(), "Could you give me a hint?"), given);
     }
 }

@@ -15,8 +15,7 @@ import onsite.incident.drill.Drills;
 /// What a friend needs to play the interviewer in an incident drill.
 final class DrillScripts {
 
-    private final LazyContent<Drills> drills =
-            new LazyContent<>(content -> Drills.read(content.root()));
+    private final LazyContent<Drills> drills = new LazyContent<>(content -> Drills.read(content.root()));
 
     /// Empty unless the item is a drill.
     Optional<InterviewerView.Script> of(Content content, RoundState round, RoundItem item) {
@@ -32,20 +31,13 @@ final class DrillScripts {
                 "Incident",
                 drill.name(),
                 item.index() == round.item(),
-                Markdown.render(
-                        "A colleague wrote: “"
-                                + drill.handover().strip()
-                                + "”\n\n"
-                                + drill.question()),
+                Markdown.render("A colleague wrote: “" + drill.handover().strip() + "”\n\n" + drill.question()),
                 "",
                 Stream.concat(
                                 drill.signals().stream()
                                         .map(it -> answer(it.asks().getFirst(), it.says())),
                                 drill.remedies().stream()
-                                        .map(it ->
-                                                answer(
-                                                        "I'd " + it.action().words() + ".",
-                                                        it.says())))
+                                        .map(it -> answer("I'd " + it.action().words() + ".", it.says())))
                         .toList(),
                 List.of(),
                 List.of(),

@@ -8,14 +8,12 @@ import onsite.coach.mock.ApproachWords;
 
 /// Tells a question from an answer, by the words and by what the interviewer asked last.
 final class Intents {
-    private static final Pattern GIVING_UP =
-            Pattern.compile(
-                    "\\b(?:(?:i|i'?ll|i will|i have to|i want to) give up|giving up|i quit|(?:let'?s|can we) stop"
-                            + "|i (?:can'?t|cannot) (?:do|solve) (?:it|this))\\b|^give up");
-    private static final Pattern STUCK =
-            Pattern.compile(
-                    "\\b(?:(?:i'?m|i am)(?: \\w+){0,2} (?:stuck|lost)|hints?|nudge|clue|help me|need (?:some )?help"
-                            + "|no idea)\\b|^(?:stuck|help|i don'?t know)\\W*$");
+    private static final Pattern GIVING_UP = Pattern.compile(
+            "\\b(?:(?:i|i'?ll|i will|i have to|i want to) give up|giving up|i quit|(?:let'?s|can we) stop"
+                    + "|i (?:can'?t|cannot) (?:do|solve) (?:it|this))\\b|^give up");
+    private static final Pattern STUCK = Pattern.compile(
+            "\\b(?:(?:i'?m|i am)(?: \\w+){0,2} (?:stuck|lost)|hints?|nudge|clue|help me|need (?:some )?help"
+                    + "|no idea)\\b|^(?:stuck|help|i don'?t know)\\W*$");
     private static final Pattern ASKS =
             Pattern.compile("^(?:is|are|can|could|do|does|should|may|will|how|what|which)\\b");
     private static final Pattern YES =
@@ -56,10 +54,8 @@ final class Intents {
         return YES.matcher(plain(typed)).matches()
                 && item.asked().reversed().stream()
                         .limit(1)
-                        .filter(last ->
-                                item.hints().stream().allMatch(hint -> hint.seq() < last.seq()))
-                        .anyMatch(last ->
-                                last.intent() == Intent.STUCK || last.intent() == Intent.GIVING_UP);
+                        .filter(last -> item.hints().stream().allMatch(hint -> hint.seq() < last.seq()))
+                        .anyMatch(last -> last.intent() == Intent.STUCK || last.intent() == Intent.GIVING_UP);
     }
 
     private static String plain(String typed) {

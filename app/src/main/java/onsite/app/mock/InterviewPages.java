@@ -50,27 +50,20 @@ public final class InterviewPages implements Routes {
         MockVisit mock = mocks.visit(context);
         Problem problem = mock.visit().lookup().problem(context);
         Optional<Frame> frame = Optional.ofNullable(content.frames().get(RoundType.CODING));
-        var view =
-                new InterviewStartView(
-                        problem.slug().text(),
-                        problem.name(),
-                        frame.map(f -> f.minutes().toString()).orElse("" + MINUTES_USUAL),
-                        frame.map(Frame::stages).orElse(List.of()).stream()
-                                .map(s ->
-                                        new InterviewStartView.Stage(
-                                                s.name(), s.minutes().toString(), s.does()))
-                                .toList(),
-                        mock.sessions().singles(LOOKED_AT).stream()
-                                .filter(round -> isAbout(round, problem))
-                                .limit(EARLIER)
-                                .map(round -> MockPages.past(mock, house, round))
-                                .toList());
-        house.show(
-                context,
-                "mock/interview-start",
-                "Interview: " + problem.name(),
-                Chrome.Section.MOCK,
-                view);
+        var view = new InterviewStartView(
+                problem.slug().text(),
+                problem.name(),
+                frame.map(f -> f.minutes().toString()).orElse("" + MINUTES_USUAL),
+                frame.map(Frame::stages).orElse(List.of()).stream()
+                        .map(s -> new InterviewStartView.Stage(
+                                s.name(), s.minutes().toString(), s.does()))
+                        .toList(),
+                mock.sessions().singles(LOOKED_AT).stream()
+                        .filter(round -> isAbout(round, problem))
+                        .limit(EARLIER)
+                        .map(round -> MockPages.past(mock, house, round))
+                        .toList());
+        house.show(context, "mock/interview-start", "Interview: " + problem.name(), Chrome.Section.MOCK, view);
     }
 
     private static boolean isAbout(RoundState round, Problem problem) {
@@ -81,25 +74,20 @@ public final class InterviewPages implements Routes {
     private void begin(Context context) {
         MockVisit mock = mocks.visit(context);
         Problem problem = mock.visit().lookup().problem(context);
-        int minutes =
-                Optional.ofNullable(content.frames().get(RoundType.CODING))
-                        .map(frame -> frame.minutes().most())
-                        .orElse(MINUTES_USUAL);
+        int minutes = Optional.ofNullable(content.frames().get(RoundType.CODING))
+                .map(frame -> frame.minutes().most())
+                .orElse(MINUTES_USUAL);
         context.redirect(
-                "/interview/session/"
-                        + mock.sessions().begin(RoundPlan.single(problem.slug(), minutes)),
+                "/interview/session/" + mock.sessions().begin(RoundPlan.single(problem.slug(), minutes)),
                 HttpStatus.SEE_OTHER);
     }
 
     private void session(Context context) {
         MockVisit mock = mocks.visit(context);
         RoundState round = mock.find().round(context);
-        Optional<String> room =
-                round.plan().shared()
-                        ? new RoundLinks(house.store())
-                                .find(round.id())
-                                .map(link -> SharedRound.HOST + link.id())
-                        : room(round);
+        Optional<String> room = round.plan().shared()
+                ? new RoundLinks(house.store()).find(round.id()).map(link -> SharedRound.HOST + link.id())
+                : room(round);
         Chrome.Section section = Chrome.Section.MOCK;
         if (room.isPresent()) {
             context.redirect(room.get(), HttpStatus.SEE_OTHER);
@@ -108,23 +96,27 @@ public final class InterviewPages implements Routes {
             Guard.allowRecording(context);
             house.show(context, "mock/session", view.title(), section, view);
         } else if (!round.isRevealed()) {
-            house.show(context, "mock/guess", "Your guess", section, mock.debriefs().guess(round));
+            house.show(
+                    context,
+                    "mock/guess",
+                    "Your guess",
+                    section,
+                    mock.debriefs().guess(round));
         } else {
             round.items().stream()
                     .flatMap(item -> item.submissions().stream())
-                    .forEach(
-                            sent -> house.submissions().awaitExplanation(sent.id(), MEASURING_MAX));
-            house.show(context, "mock/debrief", "Debrief", section, mock.debriefs().view(round));
+                    .forEach(sent -> house.submissions().awaitExplanation(sent.id(), MEASURING_MAX));
+            house.show(
+                    context, "mock/debrief", "Debrief", section, mock.debriefs().view(round));
         }
     }
 
     /// The exercise's own room, while the candidate is in it, or if it's all there is to the round.
     private static Optional<String> room(RoundState round) {
         return round.current()
-                .filter(item ->
-                        round.ended()
-                                ? round.items().size() == 1 && item.result().isPresent()
-                                : item.result().isEmpty())
+                .filter(item -> round.ended()
+                        ? round.items().size() == 1 && item.result().isPresent()
+                        : item.result().isEmpty())
                 .map(RoundItem::room)
                 .filter(address -> !address.isEmpty());
     }

@@ -7,11 +7,7 @@ import java.util.List;
 /// @param minutes of the whole, such as `34–45`
 /// @param earlier sessions on the same problem, newest first
 public record InterviewStartView(
-        String slug,
-        String name,
-        String minutes,
-        List<Stage> stages,
-        List<MocksView.Past> earlier) {
+        String slug, String name, String minutes, List<Stage> stages, List<MocksView.Past> earlier) {
 
     public record Stage(String name, String minutes, List<String> does) {}
 

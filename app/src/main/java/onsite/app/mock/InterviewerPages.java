@@ -59,30 +59,21 @@ public final class InterviewerPages implements Routes {
         Optional<Company> company = content.company(loop.loop().company());
         List<RoundState> begun = mock.sessions().rounds(loop);
         Optional<RoundState> newest = mock.sessions().latest(loop);
-        Optional<RoundState> shown =
+        Optional<RoundState> shown = begun.stream()
+                .filter(r -> String.valueOf(r.plan().number()).equals(context.queryParam("round")))
+                .findFirst()
+                .or(() -> newest);
+        var view = new InterviewerView(
+                loop.link().text(),
+                loop.company(),
+                loop.loop().level().label(),
+                rooms.has(loop.id(), LiveRooms.Side.CANDIDATE),
+                company.map(Company::style).orElse(List.of()),
                 begun.stream()
-                        .filter(r ->
-                                String.valueOf(r.plan().number())
-                                        .equals(context.queryParam("round")))
-                        .findFirst()
-                        .or(() -> newest);
-        var view =
-                new InterviewerView(
-                        loop.link().text(),
-                        loop.company(),
-                        loop.loop().level().label(),
-                        rooms.has(loop.id(), LiveRooms.Side.CANDIDATE),
-                        company.map(Company::style).orElse(List.of()),
-                        begun.stream()
-                                .map(r -> tab(loop, r, shown, newest.filter(r::equals).isPresent()))
-                                .toList(),
-                        shown.map(round -> round(mock, loop, round)));
-        templates.show(
-                context,
-                "mock/interviewer",
-                "Interviewer: " + loop.company(),
-                Chrome.Section.NONE,
-                view);
+                        .map(r -> tab(loop, r, shown, newest.filter(r::equals).isPresent()))
+                        .toList(),
+                shown.map(round -> round(mock, loop, round)));
+        templates.show(context, "mock/interviewer", "Interviewer: " + loop.company(), Chrome.Section.NONE, view);
     }
 
     private static InterviewerView.Tab tab(
@@ -110,11 +101,10 @@ public final class InterviewerPages implements Routes {
                 round.runningSince().isPresent(),
                 round.used(now).toSeconds(),
                 round.current()
-                        .flatMap(item ->
-                                mock.rounds().stages(round, item, now).stream()
-                                        .filter(SessionView.Stage::current)
-                                        .map(SessionView.Stage::name)
-                                        .findFirst())
+                        .flatMap(item -> mock.rounds().stages(round, item, now).stream()
+                                .filter(SessionView.Stage::current)
+                                .map(SessionView.Stage::name)
+                                .findFirst())
                         .orElse(""),
                 loop.loop().rounds().get(round.plan().number() - 1).round().lookedFor(),
                 round.items().stream().map(item -> script(mock, round, item)).toList(),
@@ -156,8 +146,7 @@ public final class InterviewerPages implements Routes {
                 said(item));
     }
 
-    private InterviewerView.Script script(
-            MockVisit mock, RoundState round, RoundItem item, Problem problem) {
+    private InterviewerView.Script script(MockVisit mock, RoundState round, RoundItem item, Problem problem) {
         Interview interview = problem.interview();
         List<InterviewerView.Answer> clarifications = new ArrayList<>();
         for (Interview.Question question : interview.clarifications()) {
@@ -165,9 +154,7 @@ public final class InterviewerPages implements Routes {
         }
         List<InterviewerView.Hint> hints = new ArrayList<>();
         for (String hint : interview.hints()) {
-            hints.add(
-                    new InterviewerView.Hint(
-                            hints.size(), Markdown.render(hint), item.hasHint(hints.size())));
+            hints.add(new InterviewerView.Hint(hints.size(), Markdown.render(hint), item.hasHint(hints.size())));
         }
         return new InterviewerView.Script(
                 item.index(),
@@ -194,23 +181,19 @@ public final class InterviewerPages implements Routes {
     }
 
     private static InterviewerView.Answer answer(Interview.Question question, boolean asked) {
-        return new InterviewerView.Answer(
-                question.question(), Markdown.render(question.answer()), asked);
+        return new InterviewerView.Answer(question.question(), Markdown.render(question.answer()), asked);
     }
 
     private RoundState current(MockVisit mock, LoopState loop, Context context) {
         int number = SessionForms.number(context, "round");
         return Optional.ofNullable(loop.rounds().get(number))
                 .flatMap(mock.sessions()::round)
-                .orElseThrow(() ->
-                        new Refusal(
-                                404, "No such round", "Round " + number + " hasn't started yet."));
+                .orElseThrow(() -> new Refusal(404, "No such round", "Round " + number + " hasn't started yet."));
     }
 
     private static void back(Context context, LoopState loop, RoundState round) {
         context.redirect(
-                "/interviewer/" + loop.link() + "?round=" + round.plan().number(),
-                HttpStatus.SEE_OTHER);
+                "/interviewer/" + loop.link() + "?round=" + round.plan().number(), HttpStatus.SEE_OTHER);
     }
 
     private void hint(Context context) {
@@ -219,7 +202,10 @@ public final class InterviewerPages implements Routes {
         RoundState round = current(mock, loop, context);
         RoundItem item = SessionFind.item(round, SessionForms.number(context, "item"));
         int hint = SessionForms.number(context, "hint");
-        int hints = mock.coding().problem(item).map(p -> p.interview().hints().size()).orElse(0);
+        int hints = mock.coding()
+                .problem(item)
+                .map(p -> p.interview().hints().size())
+                .orElse(0);
         if (hint >= hints) {
             throw new Refusal(404, "Not found", "This exercise has " + hints + " hints.");
         }
@@ -258,8 +244,7 @@ public final class InterviewerPages implements Routes {
         if (!round.ended()) {
             throw new Refusal(409, "Not now", "You can grade a round when it's over.");
         }
-        Rubric rubric =
-                mock.rounds().rubric(round).orElseThrow(() -> SessionActions.noRubric(round));
+        Rubric rubric = mock.rounds().rubric(round).orElseThrow(() -> SessionActions.noRubric(round));
         mock.sessions().add(round, Kind.GRADED, grades(context, rubric));
         back(context, loop, round);
     }

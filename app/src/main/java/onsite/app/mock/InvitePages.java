@@ -42,21 +42,12 @@ record InvitePages(SharedRounds rounds) implements Routes {
     private void form(Context context) {
         List<RoundLink> links = rounds.links().of(house().people().apply(context), LISTED);
         Optional<Problem> problem = problem(context.queryParam("problem"));
-        var view =
-                new SharedView.New(
-                        links.stream()
-                                .map(RoundLink::hostName)
-                                .findFirst()
-                                .orElseGet(() -> memberName(context)),
-                        problem.map(it -> it.slug().text()).orElse(""),
-                        problem.map(Problem::name).orElse(""),
-                        links.stream().map(link -> past(rounds.read(link, true))).toList());
-        house().show(
-                        context,
-                        "mock/shared-new",
-                        "Practice with a friend",
-                        Chrome.Section.MOCK,
-                        view);
+        var view = new SharedView.New(
+                links.stream().map(RoundLink::hostName).findFirst().orElseGet(() -> memberName(context)),
+                problem.map(it -> it.slug().text()).orElse(""),
+                problem.map(Problem::name).orElse(""),
+                links.stream().map(link -> past(rounds.read(link, true))).toList());
+        house().show(context, "mock/shared-new", "Practice with a friend", Chrome.Section.MOCK, view);
     }
 
     private MocksView.Past past(SharedRound shared) {
@@ -79,15 +70,10 @@ record InvitePages(SharedRounds rounds) implements Routes {
         if (slug.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                Optional.of(slug)
-                        .filter(Slug::isSlug)
-                        .flatMap(it -> house().catalog().problem(new Slug(it)))
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        404,
-                                        "No such problem",
-                                        "Onsite has no problem with this name.")));
+        return Optional.of(Optional.of(slug)
+                .filter(Slug::isSlug)
+                .flatMap(it -> house().catalog().problem(new Slug(it)))
+                .orElseThrow(() -> new Refusal(404, "No such problem", "Onsite has no problem with this name.")));
     }
 
     /// To fill in the field `name`. Empty outside a group, and if the field would refuse it.
@@ -101,7 +87,9 @@ record InvitePages(SharedRounds rounds) implements Routes {
 
     /// The field `name`, on one line.
     static String name(Context context) {
-        String name = Forms.text(context, "name", NAME_MAX).replaceAll("[\\p{C}\\s]+", " ").strip();
+        String name = Forms.text(context, "name", NAME_MAX)
+                .replaceAll("[\\p{C}\\s]+", " ")
+                .strip();
         if (name.isEmpty()) {
             throw new Refusal(422, "No name", "Enter your name.");
         }
@@ -113,10 +101,9 @@ record InvitePages(SharedRounds rounds) implements Routes {
         String name = name(context);
         boolean design = choice(context, "type", "coding", "design");
         boolean interviews = choice(context, "role", "candidate", "interviewer");
-        RoundPlan plan =
-                problem(context.formParam("problem"))
-                        .map(problem -> RoundPlan.single(problem.slug(), MINUTES))
-                        .orElseGet(() -> mock.draws().withFriend(design));
+        RoundPlan plan = problem(context.formParam("problem"))
+                .map(problem -> RoundPlan.single(problem.slug(), MINUTES))
+                .orElseGet(() -> mock.draws().withFriend(design));
         SessionId id = SessionId.next(house().random());
         rounds.links()
                 .add(
@@ -127,7 +114,10 @@ record InvitePages(SharedRounds rounds) implements Routes {
                         plan.withFriend().json().toString(),
                         plan.type() == RoundType.DESIGN
                                 ? SharedRound.DRAWING
-                                : mock.visit().usualLanguage().orElse(Language.JAVA).id(),
+                                : mock.visit()
+                                        .usualLanguage()
+                                        .orElse(Language.JAVA)
+                                        .id(),
                         house().now());
         context.redirect(SharedRound.HOST + id, HttpStatus.SEE_OTHER);
     }

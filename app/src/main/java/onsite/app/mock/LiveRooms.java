@@ -44,9 +44,8 @@ public final class LiveRooms implements AutoCloseable {
     /// what servers tell each other.
     record Name(String text) {
         static Name of(SessionId id) {
-            return new Name(
-                    UUID.nameUUIDFromBytes(id.text().getBytes(StandardCharsets.US_ASCII))
-                            .toString());
+            return new Name(UUID.nameUUIDFromBytes(id.text().getBytes(StandardCharsets.US_ASCII))
+                    .toString());
         }
     }
 
@@ -66,8 +65,7 @@ public final class LiveRooms implements AutoCloseable {
     /// @param who of any kind, to be given again on leaving
     /// @param kept the newest text in the store, as [#code(int, int, String, String)] writes it;
     ///   null without one
-    public void join(
-            SessionId id, Side side, Object who, Consumer<String> line, @Nullable String kept) {
+    public void join(SessionId id, Side side, Object who, Consumer<String> line, @Nullable String kept) {
         Name loop = Name.of(id);
         synchronized (this) {
             Room room = rooms.computeIfAbsent(loop, _ -> new Room());

@@ -44,33 +44,25 @@ public final class LiveRoutes implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.wsBeforeUpgrade(
-                CANDIDATE,
-                context -> admit(context, mocks.visit(context).sessions(), LiveRoutes::ofRound));
+                CANDIDATE, context -> admit(context, mocks.visit(context).sessions(), LiveRoutes::ofRound));
         routes.wsBeforeUpgrade(
                 INTERVIEWER,
-                context ->
-                        admit(context, mocks.interviewer(context).sessions(), LiveRoutes::ofLink));
-        routes.ws(
-                CANDIDATE,
-                ws -> {
-                    serve(ws, Side.CANDIDATE, LiveRoutes::ofRound);
-                    ws.onMessage(this::typed);
-                });
-        routes.ws(
-                INTERVIEWER,
-                ws -> {
-                    serve(ws, Side.INTERVIEWER, LiveRoutes::ofLink);
-                    ws.onMessage(context -> {
-                        // An interviewer's page says only that it is still there.
-                    });
-                });
+                context -> admit(context, mocks.interviewer(context).sessions(), LiveRoutes::ofLink));
+        routes.ws(CANDIDATE, ws -> {
+            serve(ws, Side.CANDIDATE, LiveRoutes::ofRound);
+            ws.onMessage(this::typed);
+        });
+        routes.ws(INTERVIEWER, ws -> {
+            serve(ws, Side.INTERVIEWER, LiveRoutes::ofLink);
+            ws.onMessage(context -> {
+                // An interviewer's page says only that it is still there.
+            });
+        });
     }
 
     /// Keeps whose sessions they are for as long as the connection is open.
     private static void admit(
-            Context context,
-            Sessions sessions,
-            BiFunction<Sessions, String, Optional<SessionId>> loopOf) {
+            Context context, Sessions sessions, BiFunction<Sessions, String, Optional<SessionId>> loopOf) {
         if (loopOf.apply(sessions, context.pathParam("id")).isEmpty()) {
             throw new Refusal(404, "No such session", "There's no interview at this address.");
         }
@@ -82,42 +74,38 @@ public final class LiveRoutes implements Routes {
     }
 
     private static Optional<SessionId> ofRound(Sessions sessions, String id) {
-        return SessionId.of(id).flatMap(sessions::round).flatMap(round -> round.plan().loop());
+        return SessionId.of(id)
+                .flatMap(sessions::round)
+                .flatMap(round -> round.plan().loop());
     }
 
     private static Optional<SessionId> ofLink(Sessions sessions, String id) {
         return SessionId.of(id).flatMap(sessions::behind).map(LoopState::id);
     }
 
-    private void serve(
-            WsConfig ws, Side side, BiFunction<Sessions, String, Optional<SessionId>> loopOf) {
-        ws.onConnect(context ->
-                loopOf.apply(sessions(context), context.pathParam("id"))
-                        .ifPresent(loop ->
-                                rooms.join(
-                                        loop,
-                                        side,
-                                        context.sessionId(),
-                                        context::send,
-                                        kept(sessions(context), loop).orElse(null))));
-        ws.onClose(context ->
-                loopOf.apply(sessions(context), context.pathParam("id"))
-                        .ifPresent(loop -> rooms.leave(loop, context.sessionId())));
+    private void serve(WsConfig ws, Side side, BiFunction<Sessions, String, Optional<SessionId>> loopOf) {
+        ws.onConnect(context -> loopOf.apply(sessions(context), context.pathParam("id"))
+                .ifPresent(loop -> rooms.join(
+                        loop,
+                        side,
+                        context.sessionId(),
+                        context::send,
+                        kept(sessions(context), loop).orElse(null))));
+        ws.onClose(context -> loopOf.apply(sessions(context), context.pathParam("id"))
+                .ifPresent(loop -> rooms.leave(loop, context.sessionId())));
     }
 
     /// The newest text of the round that was begun last.
     private static Optional<String> kept(Sessions sessions, SessionId loop) {
         return sessions.loop(loop)
                 .flatMap(sessions::latest)
-                .flatMap(round ->
-                        sessions.codes(round.id()).stream()
-                                .findFirst()
-                                .map(draft ->
-                                        LiveRooms.code(
-                                                round.plan().number(),
-                                                ((Editor.OfRound) draft.editor()).item(),
-                                                draft.editor().language().id(),
-                                                draft.text().source())));
+                .flatMap(round -> sessions.codes(round.id()).stream()
+                        .findFirst()
+                        .map(draft -> LiveRooms.code(
+                                round.plan().number(),
+                                ((Editor.OfRound) draft.editor()).item(),
+                                draft.editor().language().id(),
+                                draft.text().source())));
     }
 
     private void typed(WsMessageContext context) {
@@ -143,16 +131,11 @@ public final class LiveRoutes implements Routes {
             SessionId.of(context.pathParam("id"))
                     .flatMap(sessions(context)::round)
                     .map(RoundState::plan)
-                    .ifPresent(round ->
-                            round.loop()
-                                    .ifPresent(loop ->
-                                            rooms.typed(
-                                                    loop,
-                                                    LiveRooms.code(
-                                                            round.number(),
-                                                            item,
-                                                            language.get().id(),
-                                                            text))));
+                    .ifPresent(round -> round.loop()
+                            .ifPresent(loop -> rooms.typed(
+                                    loop,
+                                    LiveRooms.code(
+                                            round.number(), item, language.get().id(), text))));
         }
     }
 

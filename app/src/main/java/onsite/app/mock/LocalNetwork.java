@@ -53,21 +53,18 @@ public final class LocalNetwork implements AutoCloseable {
         }
         List<Choice> choices = new ArrayList<>();
         try {
-            for (NetworkInterface each :
-                    Collections.list(NetworkInterface.getNetworkInterfaces())) {
+            for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
                 if (each.isUp()) {
                     each.inetAddresses()
                             .filter(it -> it instanceof Inet4Address && it.isSiteLocalAddress())
-                            .forEach(it ->
-                                    choices.add(new Choice(it.getHostAddress(), each.getName())));
+                            .forEach(it -> choices.add(new Choice(it.getHostAddress(), each.getName())));
                 }
             }
         } catch (SocketException e) {
             log.debug("this computer lists no networks", e);
         }
-        choices.sort(
-                Comparator.comparing((Choice it) -> it.name().matches("(docker|br|vir|v[em]).*"))
-                        .thenComparing(Choice::name));
+        choices.sort(Comparator.comparing((Choice it) -> it.name().matches("(docker|br|vir|v[em]).*"))
+                .thenComparing(Choice::name));
         return choices;
     }
 
@@ -76,8 +73,7 @@ public final class LocalNetwork implements AutoCloseable {
     /// @param port the first to try. It's the same after a restart, so that the friend's page finds
     ///   its way back
     /// @param due whether it's time to close
-    synchronized void open(
-            SessionId round, String address, int port, Site site, BooleanSupplier due) {
+    synchronized void open(SessionId round, String address, int port, Site site, BooleanSupplier due) {
         if (choices().stream().noneMatch(choice -> choice.address().equals(address))) {
             throw new Refusal(
                     422,
@@ -93,21 +89,15 @@ public final class LocalNetwork implements AutoCloseable {
 
     private static WebServer listen(String address, int first, Site site) {
         for (int port = first; port < Math.min(first + PORTS_TRIED, 1 << 16); port++) {
-            var guard =
-                    new Guard(
-                            new SecureRandom(),
-                            Optional.of(URI.create("http://" + address + ":" + port)));
+            var guard = new Guard(new SecureRandom(), Optional.of(URI.create("http://" + address + ":" + port)));
             try {
-                return WebServer.startForGroup(
-                        address, port, site, Optional.empty(), guard, new SimpleMeterRegistry());
+                return WebServer.startForGroup(address, port, site, Optional.empty(), guard, new SimpleMeterRegistry());
             } catch (WebServer.PortInUse e) {
                 log.debug("trying the next port", e);
             }
         }
         throw new Refusal(
-                503,
-                "Can't open the round",
-                "Onsite found no free port at " + address + " from " + first + " up.");
+                503, "Can't open the round", "Onsite found no free port at " + address + " from " + first + " up.");
     }
 
     private void watch(SessionId round, Door door) {

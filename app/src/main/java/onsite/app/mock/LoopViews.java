@@ -24,12 +24,7 @@ import onsite.exercise.interview.Round;
 
 /// Turns a loop into what is shown of it. A round's result stays hidden until the candidate has
 /// guessed it.
-record LoopViews(
-        InterviewContent content,
-        Visit visit,
-        Sessions sessions,
-        LiveRooms rooms,
-        RoundDebriefs debriefs) {
+record LoopViews(InterviewContent content, Visit visit, Sessions sessions, LiveRooms rooms, RoundDebriefs debriefs) {
 
     /// @param site the server's address, such as `http://localhost:8080`
     LoopView view(LoopState loop, String site) {
@@ -38,8 +33,9 @@ record LoopViews(
         List<RoundState> replaced = sessions.replaced(loop);
         boolean turn = true;
         for (LoopRound round : loop.loop().rounds()) {
-            Optional<RoundState> state =
-                    begun.stream().filter(r -> r.plan().number() == round.number()).findFirst();
+            Optional<RoundState> state = begun.stream()
+                    .filter(r -> r.plan().number() == round.number())
+                    .findFirst();
             List<String> tries = tries(round, replaced);
             rounds.add(
                     state.filter(LoopViews::isDone).isPresent()
@@ -70,11 +66,10 @@ record LoopViews(
 
     /// Which rounds need a friend; empty if none does.
     private static String friend(LoopState loop) {
-        String talks =
-                loop.loop().rounds().stream()
-                        .filter(round -> RoundPlan.of(loop.id(), round).isMostlyTalk())
-                        .map(LoopRound::title)
-                        .collect(Collectors.joining(", "));
+        String talks = loop.loop().rounds().stream()
+                .filter(round -> RoundPlan.of(loop.id(), round).isMostlyTalk())
+                .map(LoopRound::title)
+                .collect(Collectors.joining(", "));
         return talks.isEmpty()
                 ? ""
                 : "Onsite can't grade a conversation. For a hiring decision, a friend has to interview you in "
@@ -84,14 +79,14 @@ record LoopViews(
 
     /// A line about the earlier tries of a round, if it had any.
     private List<String> tries(LoopRound round, List<RoundState> replaced) {
-        List<RoundState> earlier =
-                replaced.stream().filter(each -> each.plan().number() == round.number()).toList();
+        List<RoundState> earlier = replaced.stream()
+                .filter(each -> each.plan().number() == round.number())
+                .toList();
         if (earlier.isEmpty()) {
             return List.of();
         }
         String count = earlier.size() == 1 ? "Second try" : "Try " + (earlier.size() + 1);
-        return List.of(
-                count + ". Last time: " + String.join(" ", debriefs.headline(earlier.getLast())));
+        return List.of(count + ". Last time: " + String.join(" ", debriefs.headline(earlier.getLast())));
     }
 
     private static boolean isDone(RoundState round) {
@@ -100,7 +95,8 @@ record LoopViews(
 
     /// Whether rounds are left.
     static boolean isOpen(LoopState loop, List<RoundState> begun) {
-        return begun.stream().filter(RoundState::ended).count() < loop.loop().rounds().size();
+        return begun.stream().filter(RoundState::ended).count()
+                < loop.loop().rounds().size();
     }
 
     /// How far a loop is, in a few words.
@@ -112,9 +108,7 @@ record LoopViews(
                 .orElse(
                         begun.isEmpty()
                                 ? "Not started"
-                                : over == all
-                                        ? "All rounds done"
-                                        : "Round " + (over + 1) + " of " + all);
+                                : over == all ? "All rounds done" : "Round " + (over + 1) + " of " + all);
     }
 
     /// Empty if the round's name says it already.
@@ -124,7 +118,8 @@ record LoopViews(
     }
 
     private Optional<Decision> decision(LoopState loop, List<RoundState> begun) {
-        if (begun.stream().filter(LoopViews::isDone).count() < loop.loop().rounds().size()) {
+        if (begun.stream().filter(LoopViews::isDone).count()
+                < loop.loop().rounds().size()) {
             return Optional.empty();
         }
         List<RoundVote> votes = new ArrayList<>();
@@ -138,12 +133,10 @@ record LoopViews(
                 unheard.add(round);
             }
         }
-        return Optional.of(
-                LoopDecision.of(votes, unheard, begun.size() - votes.size() - unheard.size()));
+        return Optional.of(LoopDecision.of(votes, unheard, begun.size() - votes.size() - unheard.size()));
     }
 
-    private static LoopView.Round open(
-            LoopRound round, Optional<RoundState> state, boolean turn, List<String> tries) {
+    private static LoopView.Round open(LoopRound round, Optional<RoundState> state, boolean turn, List<String> tries) {
         List<String> lines = new ArrayList<>(round.gaps());
         lines.addAll(tries);
         if (round.exercises().size() > 1) {
@@ -198,9 +191,8 @@ record LoopViews(
                 .flatMap(sent -> sessions.scores().judgement(sent.id()).stream())
                 .findFirst()
                 .map(Judgement::label)
-                .or(() ->
-                        Optional.of("Not submitted")
-                                .filter(_ -> item.plan().exercise().is(ExerciseId.PROBLEM)))
+                .or(() -> Optional.of("Not submitted")
+                        .filter(_ -> item.plan().exercise().is(ExerciseId.PROBLEM)))
                 .map(label -> debriefs.rounds().name(item) + ": " + label);
     }
 }

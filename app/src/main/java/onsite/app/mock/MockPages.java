@@ -70,30 +70,28 @@ public final class MockPages implements Routes {
         Optional<MocksView.Past> open = Optional.empty();
         for (LoopState loop : mock.sessions().loops(LOOPS)) {
             List<RoundState> begun = mock.sessions().rounds(loop);
-            past.add(
-                    new MocksView.Past(
-                            "/mocks/" + loop.id(),
-                            loop.company(),
-                            loop.loop().level().label(),
-                            results.moment(loop.startedAt()),
-                            mock.loops().state(loop, begun)));
+            past.add(new MocksView.Past(
+                    "/mocks/" + loop.id(),
+                    loop.company(),
+                    loop.loop().level().label(),
+                    results.moment(loop.startedAt()),
+                    mock.loops().state(loop, begun)));
             if (open.isEmpty() && LoopViews.isOpen(loop, begun)) {
                 open = Optional.of(past.getLast());
             }
         }
         mock.sessions().singles(SINGLES).forEach(each -> past.add(past(mock, mocks.house(), each)));
-        past.sort(
-                Comparator.comparing((MocksView.Past each) -> Instant.parse(each.at().iso()))
-                        .reversed());
-        var view =
-                new MocksView(
-                        open,
-                        mock.draws().company().map(this::company),
-                        mock.draws().level().id(),
-                        content.companies().values().stream().map(this::company).toList(),
-                        List.of(Level.values()),
-                        String.valueOf(random.nextInt(RoundDraws.SEEDS)),
-                        past);
+        past.sort(Comparator.comparing(
+                        (MocksView.Past each) -> Instant.parse(each.at().iso()))
+                .reversed());
+        var view = new MocksView(
+                open,
+                mock.draws().company().map(this::company),
+                mock.draws().level().id(),
+                content.companies().values().stream().map(this::company).toList(),
+                List.of(Level.values()),
+                String.valueOf(random.nextInt(RoundDraws.SEEDS)),
+                past);
         templates.show(context, "mock/mocks", "Mock interviews", Chrome.Section.MOCK, view);
     }
 
@@ -112,17 +110,15 @@ public final class MockPages implements Routes {
     private void single(Context context) {
         MockVisit mock = mocks.visit(context);
         String type = SessionForms.text(context, "type");
-        RoundPlan plan =
-                switch (type) {
-                    case "threads" -> mock.draws().threads();
-                    case "reviews" ->
-                            RoundPlan.single(RoundType.CODE_REVIEW, Exercises.SOLUTION_REVIEWS, 10);
-                    case "incident" -> mock.draws().incident();
-                    case "lab" -> mock.draws().lab();
-                    case "assisted" -> mock.draws().assisted();
-                    case "squash" -> mock.draws().squash();
-                    default -> mock.draws().single(RoundType.of(type).orElse(RoundType.BEHAVIORAL));
-                };
+        RoundPlan plan = switch (type) {
+            case "threads" -> mock.draws().threads();
+            case "reviews" -> RoundPlan.single(RoundType.CODE_REVIEW, Exercises.SOLUTION_REVIEWS, 10);
+            case "incident" -> mock.draws().incident();
+            case "lab" -> mock.draws().lab();
+            case "assisted" -> mock.draws().assisted();
+            case "squash" -> mock.draws().squash();
+            default -> mock.draws().single(RoundType.of(type).orElse(RoundType.BEHAVIORAL));
+        };
         enter(mock, context, mock.sessions().begin(plan));
     }
 
@@ -153,46 +149,31 @@ public final class MockPages implements Routes {
         about.add(LoopViews.phase(round));
         round.also().stream()
                 .sorted()
-                .forEach(type ->
-                        about.add(
-                                "plus one " + type.label().toLowerCase(Locale.ROOT) + " question"));
+                .forEach(type -> about.add("plus one " + type.label().toLowerCase(Locale.ROOT) + " question"));
         about.add(round.onlyFor().map(roles -> "only for " + roles).orElse(""));
         about.add(round.hasVeto() ? "can veto" : "");
         return new MocksView.RoundLine(
-                round,
-                about.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(", ")));
+                round, about.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(", ")));
     }
 
     private void start(Context context) {
         MockVisit mock = mocks.visit(context);
         String name = SessionForms.text(context, "company");
-        Company company =
-                (Slug.isSlug(name) ? content.company(new Slug(name)) : Optional.<Company>empty())
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        422,
-                                        "Unknown company",
-                                        "Onsite doesn't know this company. The Mock page lists all companies."));
-        Level level =
-                Level.of(SessionForms.text(context, "level"))
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        422, "Unknown level", "Choose junior, senior or staff."));
-        var request =
-                new LoopRequest(
-                        company, level, context.formParam("optional") != null, seed(context));
-        List<RoundType> unrated =
-                request.rounds().stream()
-                        .map(Round::type)
-                        .filter(type -> !content.rubrics().containsKey(type))
-                        .toList();
+        Company company = (Slug.isSlug(name) ? content.company(new Slug(name)) : Optional.<Company>empty())
+                .orElseThrow(() -> new Refusal(
+                        422,
+                        "Unknown company",
+                        "Onsite doesn't know this company. The Mock page lists all companies."));
+        Level level = Level.of(SessionForms.text(context, "level"))
+                .orElseThrow(() -> new Refusal(422, "Unknown level", "Choose junior, senior or staff."));
+        var request = new LoopRequest(company, level, context.formParam("optional") != null, seed(context));
+        List<RoundType> unrated = request.rounds().stream()
+                .map(Round::type)
+                .filter(type -> !content.rubrics().containsKey(type))
+                .toList();
         if (!unrated.isEmpty()) {
             throw new Refusal(
-                    409,
-                    "No rubric",
-                    "The content folder has no grading criteria for these rounds: "
-                            + unrated
-                            + ".");
+                    409, "No rubric", "The content folder has no grading criteria for these rounds: " + unrated + ".");
         }
         var id = mock.sessions().begin(mock.draws().loop(request), company.name());
         context.redirect("/mocks/" + id, HttpStatus.SEE_OTHER);
@@ -228,17 +209,14 @@ public final class MockPages implements Routes {
         String text = context.pathParam("number");
         int number = text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
         if (number < 1 || number > rounds) {
-            throw new Refusal(
-                    404, "No such round", "This interview has rounds 1 to " + rounds + ".");
+            throw new Refusal(404, "No such round", "This interview has rounds 1 to " + rounds + ".");
         }
-        boolean earlierOpen =
-                !loop.rounds().containsKey(number)
-                        && Stream.iterate(1, n -> n < number, n -> n + 1)
-                                .anyMatch(n ->
-                                        Optional.ofNullable(loop.rounds().get(n))
-                                                .flatMap(mock.sessions()::round)
-                                                .filter(RoundState::ended)
-                                                .isEmpty());
+        boolean earlierOpen = !loop.rounds().containsKey(number)
+                && Stream.iterate(1, n -> n < number, n -> n + 1)
+                        .anyMatch(n -> Optional.ofNullable(loop.rounds().get(n))
+                                .flatMap(mock.sessions()::round)
+                                .filter(RoundState::ended)
+                                .isEmpty());
         if (earlierOpen) {
             throw new Refusal(409, "Not yet", "Finish or end the previous round first.");
         }

@@ -12,8 +12,7 @@ import onsite.exercise.Language;
 /// What everybody shares in mock interviews.
 ///
 /// @param available whether code in a language can run here
-public record Mocks(
-        House house, PerPerson<Sessions> sessions, LiveRooms live, Predicate<Language> available) {
+public record Mocks(House house, PerPerson<Sessions> sessions, LiveRooms live, Predicate<Language> available) {
 
     /// Call this once for each request of a candidate.
     MockVisit visit(Context context) {

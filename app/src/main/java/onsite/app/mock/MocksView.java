@@ -27,8 +27,7 @@ public record MocksView(
     private static final int RECENT = 5;
 
     /// @param usual how many rounds a mock interview has without those for specific roles
-    public record CompanyView(
-            Company company, List<RoundLine> rounds, List<Link> problems, int usual) {
+    public record CompanyView(Company company, List<RoundLine> rounds, List<Link> problems, int usual) {
         public boolean optional() {
             return usual < rounds.size();
         }
@@ -38,11 +37,13 @@ public record MocksView(
         }
 
         public List<Company.Trait> matters() {
-            return Stream.concat(company.focus().stream(), company.culture().stream()).toList();
+            return Stream.concat(company.focus().stream(), company.culture().stream())
+                    .toList();
         }
 
         public String traits() {
-            return String.join(", ", company.focus().stream().map(Company.Trait::name).toList());
+            return String.join(
+                    ", ", company.focus().stream().map(Company.Trait::name).toList());
         }
     }
 

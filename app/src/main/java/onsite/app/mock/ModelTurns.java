@@ -29,12 +29,7 @@ import onsite.listening.questions.Quotes;
 /// It never sees the editorial or a hint that the candidate hasn't taken. It only adds to a hint
 /// right after one was taken, so its help always counts.
 record ModelTurns(
-        House house,
-        Visit visit,
-        Sessions sessions,
-        RoundState round,
-        RoundItem item,
-        Optional<Problem> problem) {
+        House house, Visit visit, Sessions sessions, RoundState round, RoundItem item, Optional<Problem> problem) {
     private static final int ANSWER_WORDS = 20;
 
     /// @param number the event that the model replies to; for notes, their length
@@ -59,12 +54,11 @@ record ModelTurns(
         }
         String action = round.address() + "/remark";
         String button = problem.isPresent() ? "" : "Ask me about my answer";
-        Optional<Remarks.Awaited> awaited =
-                house.ownModel()
-                        .name()
-                        .filter(_ -> alone && !round.ended())
-                        .flatMap(_ -> turn(script))
-                        .flatMap(turn -> remarks.awaited(turn.number(), action, button));
+        Optional<Remarks.Awaited> awaited = house.ownModel()
+                .name()
+                .filter(_ -> alone && !round.ended())
+                .flatMap(_ -> turn(script))
+                .flatMap(turn -> remarks.awaited(turn.number(), action, button));
         return new Conversation(lines, script.open(), script.browsing(), awaited);
     }
 
@@ -92,24 +86,21 @@ record ModelTurns(
     /// Only the candidate's latest move gets a reply.
     private Optional<Turn> turn(Conversation conversation) {
         if (problem.isEmpty()) {
-            boolean answered =
-                    item.plan().exercise().is(ExerciseId.QUESTION)
-                            && item.notes().strip().split("\\s+", -1).length >= ANSWER_WORDS;
+            boolean answered = item.plan().exercise().is(ExerciseId.QUESTION)
+                    && item.notes().strip().split("\\s+", -1).length >= ANSWER_WORDS;
             return Optional.of(new Turn(item.notes().length(), Task.FOLLOW_UP, () -> ""))
                     .filter(_ -> answered);
         }
-        int latest =
-                Stream.concat(
-                                conversation.lines().stream().filter(Line::mine).map(Line::seq),
-                                item.submissions().stream().map(RoundItem.Sent::seq))
-                        .max(Comparator.naturalOrder())
-                        .orElse(0);
+        int latest = Stream.concat(
+                        conversation.lines().stream().filter(Line::mine).map(Line::seq),
+                        item.submissions().stream().map(RoundItem.Sent::seq))
+                .max(Comparator.naturalOrder())
+                .orElse(0);
         return Stream.of(
                         item.approaches().stream()
                                 .filter(item::isClear)
                                 .map(each -> new Turn(each.seq(), Task.PROBE, () -> "")),
-                        item.hints().stream()
-                                .map(each -> new Turn(each.seq(), Task.HINT, this::draft)),
+                        item.hints().stream().map(each -> new Turn(each.seq(), Task.HINT, this::draft)),
                         item.asked().stream().flatMap(each -> turn(each).stream()),
                         item.submissions().stream()
                                 .filter(sent -> sent.seq() == latest)
@@ -123,11 +114,11 @@ record ModelTurns(
     private Optional<Turn> turn(RoundItem.Asked asked) {
         return switch (asked.intent()) {
             case QUESTION ->
-                    Optional.of(new Turn(asked.seq(), Task.ANSWER, () -> ""))
-                            .filter(_ -> asked.index().isEmpty());
+                Optional.of(new Turn(asked.seq(), Task.ANSWER, () -> ""))
+                        .filter(_ -> asked.index().isEmpty());
             case STUCK, GIVING_UP -> Optional.empty();
             case REMARK, DIAGNOSIS, EXPLANATION, FOLLOW_UP ->
-                    Optional.of(new Turn(asked.seq(), Task.PROBE, this::draft));
+                Optional.of(new Turn(asked.seq(), Task.PROBE, this::draft));
         };
     }
 
@@ -135,27 +126,19 @@ record ModelTurns(
         return visit.journal()
                 .history()
                 .find(sent.id())
-                .filter(stored ->
-                        stored.judgement()
-                                .map(Judgement::verdict)
-                                .filter(it -> it != Verdict.ACCEPTED && it != Verdict.JUDGE_ERROR)
-                                .isPresent())
-                .map(stored ->
-                        new Turn(
-                                sent.seq(),
-                                Task.DEBUG,
-                                () ->
-                                        code(
-                                                String.join(
-                                                        "\n",
-                                                        stored.submission().files().values()))));
+                .filter(stored -> stored.judgement()
+                        .map(Judgement::verdict)
+                        .filter(it -> it != Verdict.ACCEPTED && it != Verdict.JUDGE_ERROR)
+                        .isPresent())
+                .map(stored -> new Turn(
+                        sent.seq(),
+                        Task.DEBUG,
+                        () -> code(String.join("\n", stored.submission().files().values()))));
     }
 
     private String draft() {
         return sessions.codes(round.id()).stream()
-                .filter(draft ->
-                        draft.editor() instanceof Editor.OfRound editor
-                                && editor.item() == item.index())
+                .filter(draft -> draft.editor() instanceof Editor.OfRound editor && editor.item() == item.index())
                 .findFirst()
                 .map(draft -> code(draft.text().source()))
                 .orElse("");
@@ -169,13 +152,13 @@ record ModelTurns(
         List<String> transcript = new ArrayList<>();
         conversation
                 .lines()
-                .forEach(line -> transcript.add(Brief.line(line.mine(), line.text().plain())));
+                .forEach(line ->
+                        transcript.add(Brief.line(line.mine(), line.text().plain())));
         if (problem.isEmpty()) {
             transcript.add(Brief.line(true, item.notes()));
         }
-        String facts =
-                problem.map(it -> facts(it, turn.task()))
-                        .orElse("The candidate answers out loud, and you see their notes.");
+        String facts = problem.map(it -> facts(it, turn.task()))
+                .orElse("The candidate answers out loud, and you see their notes.");
         return new Brief(turn.task(), facts + turn.work().get(), transcript);
     }
 

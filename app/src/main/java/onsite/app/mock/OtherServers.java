@@ -48,13 +48,8 @@ final class OtherServers {
     }
 
     synchronized void listen() {
-        listening =
-                signals.listen(
-                        TOPIC,
-                        this::heard,
-                        () ->
-                                rooms.roomsHere()
-                                        .forEach(room -> rooms.tellHere(room, LiveRooms.CHANGED)));
+        listening = signals.listen(
+                TOPIC, this::heard, () -> rooms.roomsHere().forEach(room -> rooms.tellHere(room, LiveRooms.CHANGED)));
     }
 
     boolean have(Name room, Side side) {
@@ -113,10 +108,7 @@ final class OtherServers {
         boolean changed = false;
         for (Side side : Side.values()) {
             var seat = new Seat(server, room, side);
-            changed |=
-                    sides.contains(side.name())
-                            ? seats.put(seat, 0) == null
-                            : seats.remove(seat) != null;
+            changed |= sides.contains(side.name()) ? seats.put(seat, 0) == null : seats.remove(seat) != null;
         }
         if (changed) {
             rooms.tellPresence(room);
@@ -134,8 +126,7 @@ final class OtherServers {
         if (text.length() < Integer.parseInt(words[1])) {
             arriving.put(server, text);
         } else {
-            rooms.typedHere(
-                    room, new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
+            rooms.typedHere(room, new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
         }
     }
 
@@ -143,8 +134,7 @@ final class OtherServers {
     void beat() {
         rooms.roomsHere().forEach(this::announce);
         for (Seat seat : Set.copyOf(seats.keySet())) {
-            if (seats.computeIfPresent(seat, (_, ago) -> ago < BEATS_MISSED_MAX ? ago + 1 : null)
-                    == null) {
+            if (seats.computeIfPresent(seat, (_, ago) -> ago < BEATS_MISSED_MAX ? ago + 1 : null) == null) {
                 rooms.tellPresence(seat.room());
             }
         }

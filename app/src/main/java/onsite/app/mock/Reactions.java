@@ -21,15 +21,15 @@ import onsite.exercise.interview.RoundType;
 /// Markdown. It never calls an approach right, because only the judge can tell.
 record Reactions(Problem problem, RoundItem item) {
     private static final int INPUT_MAX = 80;
-    private static final List<String> UNCLEAR =
-            List.of(
-                    "I don't follow. Which technique or data structure would you use, and how?",
-                    "I still can't picture it. Take the first example: what's your first step?",
-                    "I'm not sure what your plan is. Try once more, or show me in code.");
+    private static final List<String> UNCLEAR = List.of(
+            "I don't follow. Which technique or data structure would you use, and how?",
+            "I still can't picture it. Take the first example: what's your first step?",
+            "I'm not sure what your plan is. Try once more, or show me in code.");
 
     /// Whether the interviewer is waiting for a better approach.
     boolean doubts() {
-        return !item.approaches().isEmpty() && doubt(item.approaches().getLast()).isPresent();
+        return !item.approaches().isEmpty()
+                && doubt(item.approaches().getLast()).isPresent();
     }
 
     /// Whether a hint was left at the event with this number.
@@ -47,18 +47,18 @@ record Reactions(Problem problem, RoundItem item) {
                 switch (said.intent()) {
                     case QUESTION -> null;
                     case STUCK ->
-                            hint
-                                    ? "Would you like a hint? It costs points."
-                                    : "I'm out of hints. Write the simplest code that could work.";
+                        hint
+                                ? "Would you like a hint? It costs points."
+                                : "I'm out of hints. Write the simplest code that could work.";
                     case GIVING_UP ->
-                            "That's okay. You can stop here whenever you like."
-                                    + (hint ? " Would you like a hint first?" : "");
+                        "That's okay. You can stop here whenever you like."
+                                + (hint ? " Would you like a hint first?" : "");
                     case REMARK -> "Okay. Show me in code.";
                     case DIAGNOSIS -> "Okay. Change your code, and let's see if that fixes it.";
                     case EXPLANATION ->
-                            item.plan().type() == RoundType.CODING
-                                    ? "Thanks. Now pick the time and space complexity below."
-                                    : "Thanks. " + onward;
+                        item.plan().type() == RoundType.CODING
+                                ? "Thanks. Now pick the time and space complexity below."
+                                : "Thanks. " + onward;
                     case FOLLOW_UP -> "Thanks. You'll find my answer in the debrief. " + onward;
                 });
     }
@@ -76,10 +76,9 @@ record Reactions(Problem problem, RoundItem item) {
             return Optional.of("You lost me there. What does your code do, step by step?");
         }
         if (!item.isClear(approach)) {
-            long before =
-                    item.approaches().stream()
-                            .filter(each -> each.seq() < approach.seq() && !item.isClear(each))
-                            .count();
+            long before = item.approaches().stream()
+                    .filter(each -> each.seq() < approach.seq() && !item.isClear(each))
+                    .count();
             return Optional.of(
                     item.plan().type() == RoundType.DEBUGGING
                             ? "I don't follow. What goes wrong, and for which input?"
@@ -93,13 +92,11 @@ record Reactions(Problem problem, RoundItem item) {
     private Optional<String> doubt(ApproachWords words, Growth stated) {
         Growth expected = problem.complexity().time();
         // Where n counts something special, the words say little about it.
-        boolean tooLow =
-                problem.complexity().sizeMeans().isEmpty()
-                        && words.atLeast().filter(least -> least.compareTo(stated) > 0).isPresent();
+        boolean tooLow = problem.complexity().sizeMeans().isEmpty()
+                && words.atLeast().filter(least -> least.compareTo(stated) > 0).isPresent();
         Growth total = goal().read(stated);
         if (tooLow || total.compareTo(expected) < 0) {
-            return Optional.of(
-                    "Are you sure that's " + BigO.of(stated) + "? Count the steps again." + size());
+            return Optional.of("Are you sure that's " + BigO.of(stated) + "? Count the steps again." + size());
         }
         return Optional.of("That's " + goal().words(total) + ". Can you do better?" + size())
                 .filter(_ -> total.compareTo(expected) > 0);
@@ -108,7 +105,8 @@ record Reactions(Problem problem, RoundItem item) {
     /// What to look at. Empty if the submission didn't fail, or if the judge did.
     Optional<String> failure(Judgement judgement) {
         Optional<Judgement.Failure> failure = judgement.failure();
-        String line = failure.flatMap(Judgement.Failure::line).map(n -> " line " + n).orElse("");
+        String line =
+                failure.flatMap(Judgement.Failure::line).map(n -> " line " + n).orElse("");
         String input = failure.flatMap(this::input).orElse("the failing input below your code");
         if (!RoundScores.reason(judgement).isEmpty() && !line.isEmpty()) {
             return Optional.of("I can't accept that yet. Look at" + line + ".");
@@ -118,22 +116,15 @@ record Reactions(Problem problem, RoundItem item) {
                     case ACCEPTED, JUDGE_ERROR -> null;
                     case COMPILE_ERROR -> "That doesn't compile. Start with the first message.";
                     case WRONG_ANSWER ->
-                            "That's not right yet. Walk me through your code with "
-                                    + input
-                                    + ". Where does it go wrong?";
+                        "That's not right yet. Walk me through your code with " + input + ". Where does it go wrong?";
                     case RUN_TIME_ERROR ->
-                            "It crashes"
-                                    + (line.isEmpty() ? "" : " on" + line)
-                                    + ". What happens with "
-                                    + input
-                                    + "?";
+                        "It crashes" + (line.isEmpty() ? "" : " on" + line) + ". What happens with " + input + "?";
                     case TIME_LIMIT_EXCEEDED ->
-                            judgement.testsPassed() == 0
-                                    ? "It doesn't finish a single test. Does every loop end?"
-                                    : "That's too slow for large inputs. Can you do better?"
-                                            + " Look for work that it repeats.";
-                    case MEMORY_LIMIT_EXCEEDED ->
-                            "It runs out of memory. What are you storing that you don't need?";
+                        judgement.testsPassed() == 0
+                                ? "It doesn't finish a single test. Does every loop end?"
+                                : "That's too slow for large inputs. Can you do better?"
+                                        + " Look for work that it repeats.";
+                    case MEMORY_LIMIT_EXCEEDED -> "It runs out of memory. What are you storing that you don't need?";
                     case OUTPUT_LIMIT_EXCEEDED -> "It prints too much. Are you printing in a loop?";
                 });
     }
@@ -152,17 +143,10 @@ record Reactions(Problem problem, RoundItem item) {
         Growth expected = problem.complexity().time();
         return Growth.of(costs.time())
                 .filter(stated -> !goal().isRight(stated, accepted))
-                .map(stated ->
-                        "Are you sure it's "
-                                + BigO.of(stated)
-                                + "? Go through your loops again."
-                                + size())
-                .or(() ->
-                        Optional.of("Right. Can you do better?")
-                                .filter(_ ->
-                                        accepted.isSlow()
-                                                || accepted.growth(expected).compareTo(expected)
-                                                        > 0));
+                .map(stated -> "Are you sure it's " + BigO.of(stated) + "? Go through your loops again." + size())
+                .or(() -> Optional.of("Right. Can you do better?")
+                        .filter(_ ->
+                                accepted.isSlow() || accepted.growth(expected).compareTo(expected) > 0));
     }
 
     TimeGoal goal() {
@@ -174,17 +158,14 @@ record Reactions(Problem problem, RoundItem item) {
             return " I mean the time per call.";
         }
         String means = problem.complexity().sizeMeans();
-        return (problem.signature() instanceof Signature.ClassOf
-                        ? " I mean the total for all calls."
-                        : "")
+        return (problem.signature() instanceof Signature.ClassOf ? " I mean the total for all calls." : "")
                 + Words.aboutN(means);
     }
 
     /// Such as `O(n) time and O(1) space.`
     static String costs(RoundItem.Costs costs) {
         String time = costs.time().isEmpty() ? "" : "O(" + Words.growth(costs.time()) + ") time";
-        String space =
-                costs.space().isEmpty() ? "" : "O(" + Words.growth(costs.space()) + ") space";
+        String space = costs.space().isEmpty() ? "" : "O(" + Words.growth(costs.space()) + ") space";
         String both = time + (time.isEmpty() || space.isEmpty() ? "" : " and ") + space;
         return both.isEmpty() ? "" : both + ".";
     }

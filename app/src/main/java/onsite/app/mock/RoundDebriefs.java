@@ -31,12 +31,7 @@ import onsite.exercise.interview.Rubric;
 
 /// Puts the result of a round into words.
 record RoundDebriefs(
-        House house,
-        Visit visit,
-        Sessions sessions,
-        SessionViews rounds,
-        CodingViews coding,
-        StoryFit stories) {
+        House house, Visit visit, Sessions sessions, SessionViews rounds, CodingViews coding, StoryFit stories) {
 
     RoundDebrief.Guess guess(RoundState round) {
         return new RoundDebrief.Guess(
@@ -66,8 +61,7 @@ record RoundDebriefs(
                 round.remark(),
                 round.items().stream()
                         .filter(item -> item.room().isEmpty())
-                        .map(item ->
-                                new RoundParts(rounds, coding, stories).of(round, item, result))
+                        .map(item -> new RoundParts(rounds, coding, stories).of(round, item, result))
                         .toList(),
                 rounds.rubric(round),
                 round.self(),
@@ -90,10 +84,9 @@ record RoundDebriefs(
                     .orElse(List.of("Onsite can't grade words.", "It only graded your code."));
         }
         if (result.scores().size() > 1 && result.points().isPresent()) {
-            long passed =
-                    result.scores().values().stream()
-                            .filter(score -> score.vote().filter(Grade::isForHiring).isPresent())
-                            .count();
+            long passed = result.scores().values().stream()
+                    .filter(score -> score.vote().filter(Grade::isForHiring).isPresent())
+                    .count();
             int all = result.scores().size();
             return List.of(
                     passed == all
@@ -109,19 +102,15 @@ record RoundDebriefs(
                         result.counts()
                                 ? List.of("Onsite can't grade words.", "See how yours compare.")
                                 : List.of(
-                                        result.why().isEmpty()
-                                                ? "There's nothing to grade."
-                                                : "It ended too early."));
+                                        result.why().isEmpty() ? "There's nothing to grade." : "It ended too early."));
     }
 
     /// What the table doesn't say: why there's no vote, or no better one.
     private static String why(RoundResult result) {
-        boolean isShort =
-                result.scores().values().stream()
-                        .map(score -> score.marks().stream().mapToInt(Mark::most).sum())
-                        .anyMatch(most -> most > 0 && most < Score.MOST);
-        String rest =
-                "The other points take correct, fast code that you write and explain yourself.";
+        boolean isShort = result.scores().values().stream()
+                .map(score -> score.marks().stream().mapToInt(Mark::most).sum())
+                .anyMatch(most -> most > 0 && most < Score.MOST);
+        String rest = "The other points take correct, fast code that you write and explain yourself.";
         return !result.why().isEmpty() ? result.why() : isShort ? rest : result.withheld();
     }
 
@@ -155,12 +144,8 @@ record RoundDebriefs(
             if (score != null && round.items().size() == 1) {
                 rows.addAll(rows(score));
             } else {
-                String kind =
-                        round.items().size() == 1
-                                ? "Your answer"
-                                : "Question " + (item.index() + 1);
-                rows.add(
-                        score == null ? unmeasured(round, item, kind) : summary(item, score, kind));
+                String kind = round.items().size() == 1 ? "Your answer" : "Question " + (item.index() + 1);
+                rows.add(score == null ? unmeasured(round, item, kind) : summary(item, score, kind));
             }
         }
         if (!isMeasured(round, result)) {
@@ -176,8 +161,7 @@ record RoundDebriefs(
 
     static Optional<Row> graded(RoundState round, Rubric.Criterion criterion) {
         return Optional.ofNullable(round.interviewer().get(criterion.id()))
-                .map(grade ->
-                        new Row(criterion.name(), 0, 0, grade.label(), criterion.anchor(grade)));
+                .map(grade -> new Row(criterion.name(), 0, 0, grade.label(), criterion.anchor(grade)));
     }
 
     static List<Row> rows(Score score) {
@@ -188,18 +172,15 @@ record RoundDebriefs(
 
     private Row summary(RoundItem item, Score score, String name) {
         String value = score.marks().getFirst().most() == 0 ? "" : score.points() + " of 20";
-        return new Row(
-                name, 0, 0, value, rounds.name(item) + ": " + String.join(" ", score.headline()));
+        return new Row(name, 0, 0, value, rounds.name(item) + ": " + String.join(" ", score.headline()));
     }
 
     private static Row unmeasured(RoundState round, RoundItem item, String name) {
         int words = item.notes().isBlank() ? 0 : item.notes().strip().split("\\s+", -1).length;
         String notes =
-                words == 0
-                        ? "You took no notes."
-                        : "Your notes have " + Words.count(words, "word", "words") + ".";
-        Duration spent =
-                Duration.ofMillis(item.millisByStage().values().stream().mapToLong(m -> m).sum());
+                words == 0 ? "You took no notes." : "Your notes have " + Words.count(words, "word", "words") + ".";
+        Duration spent = Duration.ofMillis(
+                item.millisByStage().values().stream().mapToLong(m -> m).sum());
         boolean reached = item.index() == round.item() || !item.millisByStage().isEmpty();
         return reached
                 ? new Row(name, 0, 0, Words.clock(spent), notes)
@@ -219,33 +200,31 @@ record RoundDebriefs(
     private Optional<Weakest> weakest(RoundState round, RoundItem item, RoundResult result) {
         String about = round.items().size() == 1 ? "" : rounds.name(item) + ": ";
         Score score = score(result, item);
-        boolean untried = !result.counts() && about.isEmpty() && item.submissions().isEmpty();
+        boolean untried =
+                !result.counts() && about.isEmpty() && item.submissions().isEmpty();
         return score.weakest()
-                .map(mark ->
-                        new Weakest(
-                                Words.clock(mark.at()),
-                                untried
-                                                && mark.points() == 0
-                                                && item.room().isEmpty()
-                                                && !mark.advice().isEmpty()
-                                        ? ""
-                                        : about + mark.measured(),
-                                mark.advice()));
+                .map(mark -> new Weakest(
+                        Words.clock(mark.at()),
+                        untried
+                                        && mark.points() == 0
+                                        && item.room().isEmpty()
+                                        && !mark.advice().isEmpty()
+                                ? ""
+                                : about + mark.measured(),
+                        mark.advice()));
     }
 
     /// The input of the submission that the weakest moment is about, if its answer was wrong.
     private Optional<ResultView.Evidence> failing(RoundItem item, Score score) {
         return item.submissions().stream()
-                .filter(sent ->
-                        score.weakest()
-                                .filter(mark -> mark.most() > 1)
-                                .filter(mark -> mark.at().equals(item.at(sent.seq())))
-                                .isPresent())
+                .filter(sent -> score.weakest()
+                        .filter(mark -> mark.most() > 1)
+                        .filter(mark -> mark.at().equals(item.at(sent.seq())))
+                        .isPresent())
                 .flatMap(sent -> visit.journal().history().find(sent.id()).stream())
-                .filter(run ->
-                        run.judgement()
-                                .filter(each -> each.verdict() == Verdict.WRONG_ANSWER)
-                                .isPresent())
+                .filter(run -> run.judgement()
+                        .filter(each -> each.verdict() == Verdict.WRONG_ANSWER)
+                        .isPresent())
                 .flatMap(run -> house.results().view(run, coding.problem(item)).evidence().stream())
                 .filter(ResultView.Evidence::whole)
                 .findFirst();
@@ -257,20 +236,15 @@ record RoundDebriefs(
             String address =
                     item.room().isEmpty() ? Exercises.address(item.plan().exercise()) : item.room();
             String name = rounds.name(item);
-            links.add(
-                    new Link(
-                            name.length() > 40 ? "Question " + (item.index() + 1) : name,
-                            address,
-                            ""));
+            links.add(new Link(name.length() > 40 ? "Question " + (item.index() + 1) : name, address, ""));
             for (RoundItem.Sent sent : item.submissions()) {
-                links.add(
-                        new Link(
-                                "Your code at " + Words.clock(item.at(sent.seq())),
-                                "/submissions/" + sent.id().text(),
-                                sessions.scores()
-                                        .judgement(sent.id())
-                                        .map(Judgement::label)
-                                        .orElse("")));
+                links.add(new Link(
+                        "Your code at " + Words.clock(item.at(sent.seq())),
+                        "/submissions/" + sent.id().text(),
+                        sessions.scores()
+                                .judgement(sent.id())
+                                .map(Judgement::label)
+                                .orElse("")));
             }
         }
         return links;

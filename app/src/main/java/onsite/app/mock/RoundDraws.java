@@ -67,19 +67,17 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
     /// @param begun every try of every round so far
     MockLoop.LoopRound again(MockLoop loop, int number, List<RoundState> begun) {
         Set<ExerciseId> seen = new HashSet<>();
-        loop.rounds()
-                .forEach(round -> round.exercises().forEach(each -> seen.add(each.exercise())));
+        loop.rounds().forEach(round -> round.exercises().forEach(each -> seen.add(each.exercise())));
         begun.forEach(round -> round.plan().items().forEach(each -> seen.add(each.exercise())));
         MockLoop.LoopRound before = loop.rounds().get(number - 1);
         return content.company(loop.company())
                 .or(this::company)
-                .map(company ->
-                        LoopDraw.again(
-                                new LoopRequest(company, loop.level(), true, random.nextInt(SEEDS)),
-                                before,
-                                askable().filter(each -> !seen.contains(each.id())).toList(),
-                                content.questions().themes(),
-                                visit.practice().now()::isDone))
+                .map(company -> LoopDraw.again(
+                        new LoopRequest(company, loop.level(), true, random.nextInt(SEEDS)),
+                        before,
+                        askable().filter(each -> !seen.contains(each.id())).toList(),
+                        content.questions().themes(),
+                        visit.practice().now()::isDone))
                 .filter(round -> round.exercises().size() >= before.exercises().size())
                 .orElse(before);
     }
@@ -94,14 +92,10 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
                 .ours()
                 .filter(exercise -> !all.isBuiltElsewhere(exercise.id()))
                 .filter(exercise -> !exercise.isBrief())
-                .filter(it ->
-                        !it.id().is(Exercises.REVIEWS)
-                                || it.id().equals(Exercises.SOLUTION_REVIEWS))
+                .filter(it -> !it.id().is(Exercises.REVIEWS) || it.id().equals(Exercises.SOLUTION_REVIEWS))
                 .filter(exercise -> !measurable || !isDesignQuestion(exercise))
-                .filter(exercise ->
-                        !exercise.id().is(Exercises.SQUASH) || squashes.contains(exercise))
-                .filter(exercise ->
-                        !exercise.id().is(Exercises.ASSISTED) || assisted.contains(exercise))
+                .filter(exercise -> !exercise.id().is(Exercises.SQUASH) || squashes.contains(exercise))
+                .filter(exercise -> !exercise.id().is(Exercises.ASSISTED) || assisted.contains(exercise))
                 .map(exercise -> squashes.isEmpty() ? exercise : withoutDebugging(exercise));
     }
 
@@ -121,8 +115,8 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
         return visit.practice()
                 .exercises()
                 .all(kind)
-                .filter(each ->
-                        known.isEmpty() || each.language().filter(known::contains).isPresent())
+                .filter(each -> known.isEmpty()
+                        || each.language().filter(known::contains).isPresent())
                 .toList();
     }
 
@@ -146,28 +140,24 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
     }
 
     private static boolean isDesignQuestion(Exercise exercise) {
-        return exercise.id().is(ExerciseId.QUESTION)
-                && exercise.rounds().contains(RoundType.DESIGN);
+        return exercise.id().is(ExerciseId.QUESTION) && exercise.rounds().contains(RoundType.DESIGN);
     }
 
     /// A round with one exercise, drawn as for a whole loop.
     RoundPlan single(RoundType type) {
-        ExerciseId exercise =
-                Stream.concat(company().stream(), content.companies().values().stream())
-                        .map(each -> new LoopRequest(each, level(), true, random.nextInt(SEEDS)))
-                        .flatMap(request -> loop(request).rounds().stream())
-                        .flatMap(round -> round.exercises().stream())
-                        .filter(drawn -> drawn.type() == type)
-                        .map(MockLoop.RoundExercise::exercise)
-                        .findFirst()
-                        .orElseGet(() ->
-                                fresh(
-                                        visit.practice()
-                                                .exercises()
-                                                .in(languages(), _ -> false)
-                                                .ours()
-                                                .filter(each -> !each.isBrief())
-                                                .filter(each -> each.rounds().contains(type))));
+        ExerciseId exercise = Stream.concat(company().stream(), content.companies().values().stream())
+                .map(each -> new LoopRequest(each, level(), true, random.nextInt(SEEDS)))
+                .flatMap(request -> loop(request).rounds().stream())
+                .flatMap(round -> round.exercises().stream())
+                .filter(drawn -> drawn.type() == type)
+                .map(MockLoop.RoundExercise::exercise)
+                .findFirst()
+                .orElseGet(() -> fresh(visit.practice()
+                        .exercises()
+                        .in(languages(), _ -> false)
+                        .ours()
+                        .filter(each -> !each.isBrief())
+                        .filter(each -> each.rounds().contains(type))));
         int minutes = type == RoundType.BEHAVIORAL ? 10 : type == RoundType.OBJECT_DESIGN ? 60 : 45;
         return RoundPlan.single(type, exercise, minutes);
     }
@@ -179,9 +169,7 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
         return drawn.items().getFirst().exercise().is(kind)
                 ? drawn
                 : RoundPlan.single(
-                        drawn.type(),
-                        fresh(visit.practice().exercises().all(kind)),
-                        drawn.minutes());
+                        drawn.type(), fresh(visit.practice().exercises().all(kind)), drawn.minutes());
     }
 
     /// A round about concurrency with a class to write.
@@ -193,15 +181,14 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
     /// A round about distributed systems, which lasts as long as its lab.
     RoundPlan lab() {
         Exercises all = visit.practice().exercises();
-        ExerciseId lab =
-                fresh(all.all(Exercises.LAB).filter(each -> each.minutes() <= LAB_MINUTES_MAX));
-        return RoundPlan.single(RoundType.DOMAIN, lab, all.find(lab).orElseThrow().minutes());
+        ExerciseId lab = fresh(all.all(Exercises.LAB).filter(each -> each.minutes() <= LAB_MINUTES_MAX));
+        return RoundPlan.single(
+                RoundType.DOMAIN, lab, all.find(lab).orElseThrow().minutes());
     }
 
     /// A debugging round.
     RoundPlan squash() {
-        Stream<Exercise> all =
-                askable().filter(each -> each.rounds().contains(RoundType.DEBUGGING));
+        Stream<Exercise> all = askable().filter(each -> each.rounds().contains(RoundType.DEBUGGING));
         return RoundPlan.single(RoundType.DEBUGGING, fresh(all), SQUASH_MINUTES);
     }
 
@@ -228,9 +215,6 @@ record RoundDraws(InterviewContent content, Visit visit, RandomGenerator random)
         return all.stream()
                 .min(Comparator.comparing(remembered::isDone))
                 .orElseThrow(() ->
-                        new Refusal(
-                                409,
-                                "Nothing to ask",
-                                "The content folder has nothing for this kind of round."));
+                        new Refusal(409, "Nothing to ask", "The content folder has nothing for this kind of round."));
     }
 }

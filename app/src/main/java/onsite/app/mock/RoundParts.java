@@ -30,14 +30,12 @@ record RoundParts(SessionViews rounds, CodingViews coding, StoryFit stories) {
                 yours(item),
                 problem.map(RoundParts::strong).orElse(question.touches()),
                 stories.of(item),
-                problem.map(each ->
-                                each.interview().followUps().stream()
-                                        .map(q -> answer(q.question(), Markdown.render(q.answer())))
-                                        .toList())
-                        .orElseGet(() ->
-                                question.followUps().stream()
-                                        .map(q -> answer(q, Html.NONE))
-                                        .toList()),
+                problem.map(each -> each.interview().followUps().stream()
+                                .map(q -> answer(q.question(), Markdown.render(q.answer())))
+                                .toList())
+                        .orElseGet(() -> question.followUps().stream()
+                                .map(q -> answer(q, Html.NONE))
+                                .toList()),
                 rounds.conversation(round, item).lines(),
                 stages(round, item),
                 score.isEmpty() && (item.index() == 0 || !item.notes().isBlank()));
@@ -66,14 +64,11 @@ record RoundParts(SessionViews rounds, CodingViews coding, StoryFit stories) {
         problem.interview().hints().reversed().stream()
                 .findFirst()
                 .ifPresent(hint -> strong.add(hint.replace("`", "")));
-        strong.add(
-                (goal.perCall()
-                                        ? "That takes %s and O(%s) space."
-                                        : "That takes %s time and O(%s) space.")
-                                .formatted(
-                                        goal.words(goal.total()),
-                                        Words.growth(problem.complexity().space()))
-                        + (goal.perCall() ? "" : Words.aboutN(size)));
+        strong.add((goal.perCall() ? "That takes %s and O(%s) space." : "That takes %s time and O(%s) space.")
+                        .formatted(
+                                goal.words(goal.total()),
+                                Words.growth(problem.complexity().space()))
+                + (goal.perCall() ? "" : Words.aboutN(size)));
         return strong;
     }
 

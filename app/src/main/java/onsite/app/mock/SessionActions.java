@@ -38,17 +38,13 @@ public final class SessionActions implements Routes {
         new TalkActions(mocks).addTo(routes);
         routes.post(PATH + "test", context -> add(context, Kind.TEST, test(context)));
         routes.post(
-                PATH + "complexity",
-                context -> add(context, Kind.COMPLEXITY, (_, _, item) -> costs(context, item)));
+                PATH + "complexity", context -> add(context, Kind.COMPLEXITY, (_, _, item) -> costs(context, item)));
         routes.post(
                 PATH + "notes",
-                context ->
-                        add(
-                                context,
-                                Kind.NOTES,
-                                (mock, round, item) ->
-                                        body(item)
-                                                .put("text", SessionForms.text(context, "text"))));
+                context -> add(
+                        context,
+                        Kind.NOTES,
+                        (mock, round, item) -> body(item).put("text", SessionForms.text(context, "text"))));
         routes.post(PATH + "pause", context -> move(context, Kind.PAUSED));
         routes.post(PATH + "resume", context -> move(context, Kind.RESUMED));
         routes.post(PATH + "end", context -> move(context, Kind.ENDED));
@@ -86,28 +82,22 @@ public final class SessionActions implements Routes {
     }
 
     private static ObjectNode costs(Context context, RoundItem item) {
-        return body(item)
-                .put("time", growth(context, "time"))
-                .put("space", growth(context, "space"));
+        return body(item).put("time", growth(context, "time")).put("space", growth(context, "space"));
     }
 
     static String growth(Context context, String name) {
         String notation = SessionForms.text(context, name);
         return Growth.of(notation)
                 .map(Growth::notation)
-                .orElseThrow(() ->
-                        new Refusal(
-                                422,
-                                "Unknown complexity",
-                                "Choose a " + name + " complexity: " + Growth.notations() + "."));
+                .orElseThrow(() -> new Refusal(
+                        422, "Unknown complexity", "Choose a " + name + " complexity: " + Growth.notations() + "."));
     }
 
     private Action test(Context context) {
         return (mock, round, item) -> {
             Problem problem = problem(mock, item);
             if (item.tests().size() >= TESTS_MAX) {
-                throw new Refusal(
-                        409, "Too many tests", "You can add up to " + TESTS_MAX + " tests.");
+                throw new Refusal(409, "Too many tests", "You can add up to " + TESTS_MAX + " tests.");
             }
             String text = SessionForms.required(context, "input", "an input");
             String expected = SessionForms.required(context, "expected", "the answer you expect");
@@ -119,16 +109,14 @@ public final class SessionActions implements Routes {
     static Problem problem(MockVisit mock, RoundItem item) {
         return mock.coding()
                 .problem(item)
-                .orElseThrow(() ->
-                        new Refusal(
-                                409, "No code", "This exercise has no code, or no longer exists."));
+                .orElseThrow(() -> new Refusal(409, "No code", "This exercise has no code, or no longer exists."));
     }
 
     private void move(Context context, Kind kind) {
         MockVisit mock = mocks.visit(context);
         RoundState round = mock.find().round(context);
-        boolean undone =
-                kind == Kind.RESUMED && !round.undoEndWithin(mock.sessions().now()).isZero();
+        boolean undone = kind == Kind.RESUMED
+                && !round.undoEndWithin(mock.sessions().now()).isZero();
         if (!round.ended() || undone) {
             mock.sessions().add(round, kind, JsonNodeFactory.instance.objectNode());
         }
@@ -142,10 +130,9 @@ public final class SessionActions implements Routes {
         if (!round.ended() || round.guess().isPresent()) {
             throw new Refusal(409, "Not now", "You can guess only once, after the round.");
         }
-        ObjectNode body =
-                Grade.of(SessionForms.text(context, "guess"))
-                        .map(each -> JsonNodeFactory.instance.objectNode().put("guess", each.id()))
-                        .orElseGet(() -> grades(SessionForms.grades(context, rubric(mock, round))));
+        ObjectNode body = Grade.of(SessionForms.text(context, "guess"))
+                .map(each -> JsonNodeFactory.instance.objectNode().put("guess", each.id()))
+                .orElseGet(() -> grades(SessionForms.grades(context, rubric(mock, round))));
         mock.sessions().add(round, Kind.PREDICTED, body);
         back(context, round);
     }

@@ -23,13 +23,7 @@ final class SessionForms {
         String text = Forms.field(context, name);
         if (text.length() > TEXT_MAX) {
             throw new Refusal(
-                    422,
-                    "Too long",
-                    "This text has "
-                            + text.length()
-                            + " characters. The limit is "
-                            + TEXT_MAX
-                            + ".");
+                    422, "Too long", "This text has " + text.length() + " characters. The limit is " + TEXT_MAX + ".");
         }
         return text;
     }
@@ -51,11 +45,8 @@ final class SessionForms {
         return Optional.ofNullable(field)
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt)
-                .orElseThrow(() ->
-                        new Refusal(
-                                422,
-                                "Not a number",
-                                "The field '" + name + "' must be a whole number."));
+                .orElseThrow(
+                        () -> new Refusal(422, "Not a number", "The field '" + name + "' must be a whole number."));
     }
 
     /// One grade for each criterion.
@@ -65,11 +56,8 @@ final class SessionForms {
             grades.put(
                     criterion.id(),
                     Grade.of(text(context, GRADE + criterion.id()))
-                            .orElseThrow(() ->
-                                    new Refusal(
-                                            422,
-                                            "A grade is missing",
-                                            "Choose a grade for " + criterion.name() + ".")));
+                            .orElseThrow(() -> new Refusal(
+                                    422, "A grade is missing", "Choose a grade for " + criterion.name() + ".")));
         }
         return grades;
     }

@@ -49,8 +49,7 @@ public final class SessionRuns implements Routes {
         routes.post(PATH + "submit", context -> run(mocks.visit(context), context, false));
     }
 
-    private record Typed(
-            RoundState round, RoundItem item, Language language, String source, ObjectNode body) {
+    private record Typed(RoundState round, RoundItem item, Language language, String source, ObjectNode body) {
         Editor editor() {
             return new Editor.OfRound(round.id(), item.index(), language);
         }
@@ -58,9 +57,8 @@ public final class SessionRuns implements Routes {
 
     private Typed typed(MockVisit mock, Context context, ObjectNode body) {
         RoundState round = mock.find().round(context);
-        RoundItem item =
-                SessionFind.item(
-                        round, body.path("item").isInt() ? body.path("item").intValue() : -1);
+        RoundItem item = SessionFind.item(
+                round, body.path("item").isInt() ? body.path("item").intValue() : -1);
         Language language = language(Body.text(body, "language"));
         return new Typed(round, item, language, Body.text(body, "source"), body);
     }
@@ -76,15 +74,11 @@ public final class SessionRuns implements Routes {
         Typed typed = typed(mock, context, DraftExchange.body(context));
         mock.visit().drafts().put(context, typed.editor(), typed.body());
         submissions.prepare(
-                mock.visit().person(),
-                typed.item().plan().exercise().slug(),
-                typed.language(),
-                typed.source());
+                mock.visit().person(), typed.item().plan().exercise().slug(), typed.language(), typed.source());
         // The candidate's direct connection to the interviewer is faster, but may be broken.
         RoundPlan plan = typed.round().plan();
-        String code =
-                LiveRooms.code(
-                        plan.number(), typed.item().index(), typed.language().id(), typed.source());
+        String code = LiveRooms.code(
+                plan.number(), typed.item().index(), typed.language().id(), typed.source());
         plan.loop().ifPresent(loop -> live.typed(loop, code));
     }
 
@@ -114,57 +108,43 @@ public final class SessionRuns implements Routes {
             throw new Refusal(409, "Paused", "Resume the round before you run your code.");
         }
         if (typed.item().approach().isEmpty()) {
-            throw new Refusal(
-                    409,
-                    "No approach yet",
-                    "Before you run your code, tell the interviewer how it works.");
+            throw new Refusal(409, "No approach yet", "Before you run your code, tell the interviewer how it works.");
         }
         if (!typed.item().mayRun()) {
-            throw new Refusal(
-                    409,
-                    "No test yet",
-                    "Before you run your code, add a test with the answer you expect.");
+            throw new Refusal(409, "No test yet", "Before you run your code, add a test with the answer you expect.");
         }
-        Scope scope =
-                ownTests
-                        ? new Scope.Custom(
-                                typed.item().tests().stream()
-                                        .map(RoundItem.OwnTest::input)
-                                        .distinct()
-                                        .toList())
-                        : new Scope.All();
+        Scope scope = ownTests
+                ? new Scope.Custom(typed.item().tests().stream()
+                        .map(RoundItem.OwnTest::input)
+                        .distinct()
+                        .toList())
+                : new Scope.All();
         // The judge would mistake a time per call for the total.
-        boolean perCall =
-                mock.coding()
-                        .problem(typed.item())
-                        .filter(each -> TimeGoal.of(each).perCall())
-                        .isPresent();
-        Optional<Growth> stated =
-                typed.item()
-                        .stated()
-                        .filter(_ -> !perCall)
-                        .flatMap(costs -> Growth.of(costs.time()));
-        SubmissionId id =
-                submissions.submit(mock.visit().person(), submission(typed, stated), scope);
+        boolean perCall = mock.coding()
+                .problem(typed.item())
+                .filter(each -> TimeGoal.of(each).perCall())
+                .isPresent();
+        Optional<Growth> stated = typed.item().stated().filter(_ -> !perCall).flatMap(costs -> Growth.of(costs.time()));
+        SubmissionId id = submissions.submit(mock.visit().person(), submission(typed, stated), scope);
         submissions.keepMeasuring(id); // the score depends on it
-        ObjectNode body =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("item", typed.item().index())
-                        .put("submission", id.text());
+        ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("item", typed.item().index())
+                .put("submission", id.text());
         mock.sessions().add(typed.round(), ownTests ? Kind.RUN : Kind.SUBMITTED, body);
         submissions.listen(id, event -> tell(mock, typed, event));
         context.status(202)
                 .contentType("application/json")
-                .result(JsonNodeFactory.instance.objectNode().put("id", id.text()).toString());
+                .result(JsonNodeFactory.instance
+                        .objectNode()
+                        .put("id", id.text())
+                        .toString());
     }
 
     /// Notifies everyone in the round of the verdict, and again once it is explained.
     private void tell(MockVisit mock, Typed typed, SubmissionEvent event) {
         if (event.last() || event instanceof SubmissionEvent.Explaining) {
-            mock.sessions()
-                    .round(typed.round().id())
-                    .ifPresent(now -> askForComplexity(mock, now, typed.item()));
+            mock.sessions().round(typed.round().id()).ifPresent(now -> askForComplexity(mock, now, typed.item()));
             mock.sessions().changed(typed.round());
         }
     }
@@ -189,12 +169,10 @@ public final class SessionRuns implements Routes {
 
     private static Submission submission(Typed typed, Optional<Growth> stated) {
         try {
-            return Submission.of(
-                            typed.item().plan().exercise().slug(), typed.language(), typed.source())
+            return Submission.of(typed.item().plan().exercise().slug(), typed.language(), typed.source())
                     .withStatedTime(stated);
         } catch (IllegalArgumentException e) {
-            throw new Refusal(
-                    422, "Invalid code", Words.capital(String.valueOf(e.getMessage())) + ".");
+            throw new Refusal(422, "Invalid code", Words.capital(String.valueOf(e.getMessage())) + ".");
         }
     }
 }

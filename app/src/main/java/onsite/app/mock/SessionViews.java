@@ -28,8 +28,7 @@ public final class SessionViews {
     private final LiveRooms rooms;
     private final CodingViews coding;
 
-    public SessionViews(
-            House house, Visit visit, Sessions sessions, LiveRooms rooms, CodingViews coding) {
+    public SessionViews(House house, Visit visit, Sessions sessions, LiveRooms rooms, CodingViews coding) {
         this.content = house.interview();
         this.exercises = visit.practice().exercises();
         this.house = house;
@@ -60,7 +59,8 @@ public final class SessionViews {
                 round.item(),
                 round.items().stream()
                         .filter(item -> item.index() != round.item())
-                        .filter(item -> item.millisByStage().isEmpty() && item.room().isEmpty())
+                        .filter(item ->
+                                item.millisByStage().isEmpty() && item.room().isEmpty())
                         .map(RoundItem::index)
                         .findFirst(),
                 current.map(item -> stages(round, item, now)).orElse(List.of()),
@@ -76,32 +76,30 @@ public final class SessionViews {
     /// @param level for a round that belongs to no loop
     Optional<String> entrance(RoundState round, Level level) {
         return round.current()
-                .filter(item -> !round.ended() && item.room().isEmpty() && item.notes().isBlank())
+                .filter(item ->
+                        !round.ended() && item.room().isEmpty() && item.notes().isBlank())
                 .map(item -> item.plan().exercise())
                 .filter(id -> Exercises.hasRoom(id) && exercises.find(id).isPresent())
-                .map(id ->
-                        Exercises.address(id)
-                                + "?round="
-                                + round.id()
-                                + "&level="
-                                + round.plan()
-                                        .loop()
-                                        .flatMap(sessions::loop)
-                                        .map(loop -> loop.loop().level())
-                                        .orElse(level)
-                                        .id());
+                .map(id -> Exercises.address(id)
+                        + "?round="
+                        + round.id()
+                        + "&level="
+                        + round.plan()
+                                .loop()
+                                .flatMap(sessions::loop)
+                                .map(loop -> loop.loop().level())
+                                .orElse(level)
+                                .id());
     }
 
     Conversation conversation(RoundState round, RoundItem item) {
-        Conversation script =
-                coding.problem(item)
-                        .map(problem -> Conversation.of(problem, round, item, sessions))
-                        .orElseGet(() -> Conversation.of(question(item, true), round, item));
-        boolean alone =
-                round.plan()
-                        .loop()
-                        .filter(id -> rooms.has(id, LiveRooms.Side.INTERVIEWER))
-                        .isEmpty();
+        Conversation script = coding.problem(item)
+                .map(problem -> Conversation.of(problem, round, item, sessions))
+                .orElseGet(() -> Conversation.of(question(item, true), round, item));
+        boolean alone = round.plan()
+                .loop()
+                .filter(id -> rooms.has(id, LiveRooms.Side.INTERVIEWER))
+                .isEmpty();
         return modelTurns(round, item).added(script, alone);
     }
 
@@ -118,22 +116,20 @@ public final class SessionViews {
         return stages(content, round, item, now);
     }
 
-    static List<SessionView.Stage> stages(
-            InterviewContent content, RoundState round, RoundItem item, Instant now) {
+    static List<SessionView.Stage> stages(InterviewContent content, RoundState round, RoundItem item, Instant now) {
         Frame frame = content.frames().get(item.plan().type());
         List<SessionView.Stage> stages = new ArrayList<>();
         if (frame != null) {
             for (Frame.Stage stage : frame.stages()) {
                 int index = stages.size();
-                stages.add(
-                        new SessionView.Stage(
-                                index,
-                                stage.name(),
-                                stage.minutes().toString(),
-                                60L * stage.minutes().most(),
-                                round.used(item.index(), index, now).toSeconds(),
-                                index == item.stage(),
-                                index < item.stage()));
+                stages.add(new SessionView.Stage(
+                        index,
+                        stage.name(),
+                        stage.minutes().toString(),
+                        60L * stage.minutes().most(),
+                        round.used(item.index(), index, now).toSeconds(),
+                        index == item.stage(),
+                        index < item.stage()));
             }
         }
         return stages;
@@ -143,9 +139,9 @@ public final class SessionViews {
     QuestionView question(RoundItem item, boolean over) {
         ExerciseId id = item.plan().exercise();
         Optional<Exercise> exercise = exercises.find(id);
-        Optional<Question> question =
-                Optional.ofNullable(content.questions().questions().get(id.slug()))
-                        .filter(_ -> id.is(ExerciseId.QUESTION));
+        Optional<Question> question = Optional.ofNullable(
+                        content.questions().questions().get(id.slug()))
+                .filter(_ -> id.is(ExerciseId.QUESTION));
         return new QuestionView(
                 name(item),
                 exercise.map(Exercise::text).orElse("This question is no longer in Onsite."),

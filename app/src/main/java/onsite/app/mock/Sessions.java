@@ -84,10 +84,9 @@ public final class Sessions {
         List<RoundState> rounds = new ArrayList<>();
         loop.rounds().entrySet().stream()
                 .sorted(java.util.Map.Entry.comparingByKey())
-                .forEach(entry ->
-                        round(entry.getValue())
-                                .filter(round -> round.plan().number() == entry.getKey())
-                                .ifPresent(rounds::add));
+                .forEach(entry -> round(entry.getValue())
+                        .filter(round -> round.plan().number() == entry.getKey())
+                        .ifPresent(rounds::add));
         return rounds;
     }
 
@@ -128,13 +127,8 @@ public final class Sessions {
         SessionId id = SessionId.next(random);
         SessionId link = SessionId.next(random);
         Instant now = clock.instant();
-        log.append(
-                id,
-                Kind.LOOP,
-                LoopJson.write(loop).put("name", name).put("link", link.text()),
-                now);
-        log.append(
-                link, Kind.LINK, JsonNodeFactory.instance.objectNode().put("loop", id.text()), now);
+        log.append(id, Kind.LOOP, LoopJson.write(loop).put("name", name).put("link", link.text()), now);
+        log.append(link, Kind.LINK, JsonNodeFactory.instance.objectNode().put("loop", id.text()), now);
         return id;
     }
 
@@ -179,7 +173,9 @@ public final class Sessions {
 
     /// The latest accepted submission.
     Optional<Attempt> accepted(RoundItem item) {
-        return scores.attempts(item).reversed().stream().filter(Attempt::accepted).findFirst();
+        return scores.attempts(item).reversed().stream()
+                .filter(Attempt::accepted)
+                .findFirst();
     }
 
     /// Starts a round of a loop again if it ended without a vote.
@@ -187,10 +183,9 @@ public final class Sessions {
     /// @param anew the round with other exercises
     public SessionId repeat(LoopState loop, MockLoop.LoopRound anew) {
         int number = anew.number();
-        Optional<RoundState> before =
-                Optional.ofNullable(loop.rounds().get(number))
-                        .flatMap(this::round)
-                        .filter(round -> round.ended() && result(round).vote().isEmpty());
+        Optional<RoundState> before = Optional.ofNullable(loop.rounds().get(number))
+                .flatMap(this::round)
+                .filter(round -> round.ended() && result(round).vote().isEmpty());
         return before.isPresent() ? begin(loop, anew, true) : begin(loop, number);
     }
 

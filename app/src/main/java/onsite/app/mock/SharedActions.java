@@ -51,8 +51,7 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
         actions.put("/language", running(this::speak));
         actions.put("/run", running(this::run));
         actions.put("/end", (_, shared) -> end(shared));
-        actions.forEach((name, action) ->
-                routes.post(path + name, context -> act(context, action), access));
+        actions.forEach((name, action) -> routes.post(path + name, context -> act(context, action), access));
     }
 
     private void act(Context context, BiConsumer<Context, SharedRound> action) {
@@ -62,8 +61,7 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
         context.redirect(shared.address(), HttpStatus.SEE_OTHER);
     }
 
-    private static BiConsumer<Context, SharedRound> interviewer(
-            BiConsumer<Context, SharedRound> action) {
+    private static BiConsumer<Context, SharedRound> interviewer(BiConsumer<Context, SharedRound> action) {
         return (context, shared) -> {
             if (!shared.interviews()) {
                 throw new Refusal(403, "Not your part", "Only the interviewer can do that.");
@@ -79,9 +77,7 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
                 throw new Refusal(
                         409,
                         "Not now",
-                        shared.round().ended()
-                                ? "The round is over."
-                                : "The round hasn't started yet.");
+                        shared.round().ended() ? "The round is over." : "The round hasn't started yet.");
             }
             requireRecent(shared, now);
             requireRoom(shared);
@@ -91,8 +87,7 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
 
     static void requireRecent(SharedRound shared, Instant now) {
         if (now.isAfter(shared.link().worksUntil())) {
-            throw new Refusal(
-                    409, "Too late", "This link is over two days old. Make a new one to go on.");
+            throw new Refusal(409, "Too late", "This link is over two days old. Make a new one to go on.");
         }
     }
 
@@ -121,33 +116,31 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
     /// Does nothing the second time, even on another server.
     private void begin(SharedRound before) {
         Optional<Problem> problem = briefs.of(before).problem();
-        house().store()
-                .together(() -> {
-                    SharedRound shared = rounds.again(before);
-                    if (shared.events() > 0) {
-                        return;
-                    }
-                    if (shared.phase(house().now()) != Phase.READY) {
-                        throw new Refusal(409, "Not now", "There's nobody to interview.");
-                    }
-                    if (problem.isEmpty()) {
-                        rounds.text(shared.id(), SharedRound.DRAWING)
-                                .startWith(SharedDrawing.FIRST);
-                    }
-                    for (Language language : Language.values()) {
-                        problem.map(each -> Starters.of(each.signature(), language))
-                                .ifPresent(rounds.text(shared.id(), language.id())::startWith);
-                    }
-                    add(shared, Kind.ROUND, shared.round().plan().json());
-                });
+        house().store().together(() -> {
+            SharedRound shared = rounds.again(before);
+            if (shared.events() > 0) {
+                return;
+            }
+            if (shared.phase(house().now()) != Phase.READY) {
+                throw new Refusal(409, "Not now", "There's nobody to interview.");
+            }
+            if (problem.isEmpty()) {
+                rounds.text(shared.id(), SharedRound.DRAWING).startWith(SharedDrawing.FIRST);
+            }
+            for (Language language : Language.values()) {
+                problem.map(each -> Starters.of(each.signature(), language))
+                        .ifPresent(rounds.text(shared.id(), language.id())::startWith);
+            }
+            add(shared, Kind.ROUND, shared.round().plan().json());
+        });
     }
 
     private void stage(Context context, SharedRound shared) {
         int stage = SessionForms.number(context, "stage");
-        int stages =
-                Optional.ofNullable(house().interview().frames().get(shared.item().plan().type()))
-                        .map(frame -> frame.stages().size())
-                        .orElse(0);
+        int stages = Optional.ofNullable(
+                        house().interview().frames().get(shared.item().plan().type()))
+                .map(frame -> frame.stages().size())
+                .orElse(0);
         if (stage >= stages) {
             throw new Refusal(404, "No such stage", "This round has " + stages + " stages.");
         }
@@ -159,15 +152,14 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
         Interview secrets = briefs.of(shared).secrets();
         int index = SessionForms.number(context, "index");
         String what = SessionForms.text(context, "what");
-        List<String> texts =
-                switch (what) {
-                    case "hint" -> secrets.hints();
-                    case "answer" ->
-                            secrets.clarifications().stream().map(SharedActions::answer).toList();
-                    case "follow-up" ->
-                            secrets.followUps().stream().map(Interview.Question::question).toList();
-                    default -> List.of();
-                };
+        List<String> texts = switch (what) {
+            case "hint" -> secrets.hints();
+            case "answer" ->
+                secrets.clarifications().stream().map(SharedActions::answer).toList();
+            case "follow-up" ->
+                secrets.followUps().stream().map(Interview.Question::question).toList();
+            default -> List.of();
+        };
         if (index >= texts.size()) {
             throw new Refusal(404, "Not found", "There's no such hint, answer or follow-up.");
         }
@@ -194,11 +186,7 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
     private static Language language(Context context, SharedRound shared) {
         return Language.of(Forms.field(context, "language"))
                 .filter(_ -> shared.isCoding())
-                .orElseThrow(() ->
-                        new Refusal(
-                                422,
-                                "Unknown language",
-                                "Use java, python or go, in a coding round."));
+                .orElseThrow(() -> new Refusal(422, "Unknown language", "Use java, python or go, in a coding round."));
     }
 
     /// Runs all tests if asked to. Otherwise it runs the typed `input`, or the examples.
@@ -206,9 +194,7 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
         Language language = language(context, shared);
         if (!shared.host() && house().templates().protection() == Protection.WAIVED) {
             throw new Refusal(
-                    403,
-                    "No sandbox",
-                    "This computer has no sandbox, so only " + shared.other() + " can run code.");
+                    403, "No sandbox", "This computer has no sandbox, so only " + shared.other() + " can run code.");
         }
         if (shared.run()
                 .filter(run -> run.judged().isEmpty() && house().submissions().awaited(run.id()))
@@ -218,36 +204,26 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
         Problem problem = briefs.of(shared).problem().orElseThrow();
         String input = SessionForms.text(context, "input");
         boolean all = Forms.field(context, "scope").equals("all");
-        Scope scope =
-                all
-                        ? new Scope.All()
-                        : input.isEmpty()
-                                ? new Scope.Samples()
-                                : new Scope.Custom(
-                                        house().inputCheck().inputs(problem, input, INPUTS_MAX));
+        Scope scope = all
+                ? new Scope.All()
+                : input.isEmpty()
+                        ? new Scope.Samples()
+                        : new Scope.Custom(house().inputCheck().inputs(problem, input, INPUTS_MAX));
         SubmissionId id =
-                house().submissions()
-                        .submit(
-                                shared.link().candidate(),
-                                submission(shared, problem, language),
-                                scope);
+                house().submissions().submit(shared.link().candidate(), submission(shared, problem, language), scope);
         add(shared, all ? Kind.SUBMITTED : Kind.RUN, body(shared).put("submission", id.text()));
-        house().submissions()
-                .listen(
-                        id,
-                        event -> {
-                            if (event.last() || event instanceof SubmissionEvent.Explaining) {
-                                rounds.mocks().live().changed(shared.id());
-                            }
-                        });
+        house().submissions().listen(id, event -> {
+            if (event.last() || event instanceof SubmissionEvent.Explaining) {
+                rounds.mocks().live().changed(shared.id());
+            }
+        });
     }
 
     private Submission submission(SharedRound shared, Problem problem, Language language) {
         try {
             return Submission.of(problem.slug(), language, text(shared, language.id()));
         } catch (IllegalArgumentException e) {
-            throw new Refusal(
-                    422, "Invalid code", Words.capital(String.valueOf(e.getMessage())) + ".");
+            throw new Refusal(422, "Invalid code", Words.capital(String.valueOf(e.getMessage())) + ".");
         }
     }
 
@@ -259,19 +235,18 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
 
     /// Copies the code or the drawing into the candidate's journal, which outlives the link.
     void end(SharedRound before) {
-        house().store()
-                .together(() -> {
-                    SharedRound shared = rounds.again(before);
-                    if (shared.phase(house().now()) != Phase.RUNNING) {
-                        return;
-                    }
-                    String text = text(shared, shared.link().language());
-                    Language.of(shared.link().language())
-                            .ifPresentOrElse(
-                                    language -> keep(shared, language, text),
-                                    () -> add(shared, Kind.NOTES, body(shared).put("text", text)));
-                    add(shared, Kind.ENDED);
-                });
+        house().store().together(() -> {
+            SharedRound shared = rounds.again(before);
+            if (shared.phase(house().now()) != Phase.RUNNING) {
+                return;
+            }
+            String text = text(shared, shared.link().language());
+            Language.of(shared.link().language())
+                    .ifPresentOrElse(
+                            language -> keep(shared, language, text),
+                            () -> add(shared, Kind.NOTES, body(shared).put("text", text)));
+            add(shared, Kind.ENDED);
+        });
     }
 
     private void keep(SharedRound shared, Language language, String code) {
@@ -292,14 +267,13 @@ record SharedActions(SharedRounds rounds, Briefs briefs, Function<Context, Share
             throw new Refusal(409, "Not now", "You can grade a round when it's over.");
         }
         requireRoom(shared);
-        Rubric rubric =
-                Optional.ofNullable(house().interview().rubrics().get(shared.round().plan().type()))
-                        .orElseThrow(() -> SessionActions.noRubric(shared.round()));
+        Rubric rubric = Optional.ofNullable(
+                        house().interview().rubrics().get(shared.round().plan().type()))
+                .orElseThrow(() -> SessionActions.noRubric(shared.round()));
         ObjectNode grades = InterviewerPages.grades(context, rubric);
-        house().store()
-                .together(() -> {
-                    add(shared, Kind.GRADED, grades);
-                    rounds.links().shareNotes(shared.id(), context.formParam("share") != null);
-                });
+        house().store().together(() -> {
+            add(shared, Kind.GRADED, grades);
+            rounds.links().shareNotes(shared.id(), context.formParam("share") != null);
+        });
     }
 }

@@ -26,8 +26,7 @@ public record SharedDrawing(Templates templates, Function<Context, ?> seat) {
     /// Laying out more takes seconds.
     static final int PARTS_MAX = 60;
 
-    static final String FIRST =
-            """
+    static final String FIRST = """
             # Requirements, estimates and the API go here, as comments.
             components:
             """;
@@ -53,16 +52,11 @@ public record SharedDrawing(Templates templates, Function<Context, ?> seat) {
     private void picture(Context context) {
         String text = text(context);
         List<String> names = Shapes.names(text);
-        String complaint =
-                !text.isBlank() && Shapes.of(text).isEmpty()
-                        ? "The picture will follow when the text is valid YAML again."
-                        : names.size() > PARTS_MAX
-                                ? "Onsite draws up to " + PARTS_MAX + " parts."
-                                : Canvas.isTooLarge(text)
-                                        ? "Onsite draws up to "
-                                                + Canvas.SIZE_MAX
-                                                + " parts and arrows."
-                                        : "";
+        String complaint = !text.isBlank() && Shapes.of(text).isEmpty()
+                ? "The picture will follow when the text is valid YAML again."
+                : names.size() > PARTS_MAX
+                        ? "Onsite draws up to " + PARTS_MAX + " parts."
+                        : Canvas.isTooLarge(text) ? "Onsite draws up to " + Canvas.SIZE_MAX + " parts and arrows." : "";
         var view = new View(SharedViews.picture(text), names, complaint);
         templates.render(context, "mock/shared-picture", Map.of("view", view));
     }
@@ -74,10 +68,7 @@ public record SharedDrawing(Templates templates, Function<Context, ?> seat) {
             context.contentType("text/plain; charset=utf-8")
                     .result(
                             Forms.field(context, "what").equals("connect")
-                                    ? DrawnText.connect(
-                                            text,
-                                            part(context, text, "from"),
-                                            part(context, text, "to"))
+                                    ? DrawnText.connect(text, part(context, text, "from"), part(context, text, "to"))
                                     : added(context, text));
         } catch (IllegalArgumentException e) {
             throw new Refusal(422, "Can't draw that", String.valueOf(e.getMessage()));
@@ -85,11 +76,8 @@ public record SharedDrawing(Templates templates, Function<Context, ?> seat) {
     }
 
     private static String added(Context context, String text) {
-        Part part =
-                Identified.of(Part.class, Forms.field(context, "part"))
-                        .orElseThrow(SharedDrawing::noSuchPart);
-        Optional<String> caller =
-                Optional.of(Forms.field(context, "from")).filter(Shapes.names(text)::contains);
+        Part part = Identified.of(Part.class, Forms.field(context, "part")).orElseThrow(SharedDrawing::noSuchPart);
+        Optional<String> caller = Optional.of(Forms.field(context, "from")).filter(Shapes.names(text)::contains);
         return DrawnText.add(text, part, caller, "", true).text();
     }
 

@@ -143,8 +143,7 @@ final class SharedLine {
 
     /// A browser that misses a message has to connect again, or it would skip edits.
     private void send(String message) {
-        browser.session.sendText(
-                message, Callback.from(() -> {}, _ -> browser.session.disconnect()));
+        browser.session.sendText(message, Callback.from(() -> {}, _ -> browser.session.disconnect()));
     }
 
     private void close(int status, String reason) {
@@ -185,11 +184,10 @@ final class SharedLine {
         if (evenNothing || !more.isEmpty()) {
             ObjectNode message = LiveRooms.message("edits").put("text", name).put("from", from);
             ArrayNode edits = message.putArray("edits");
-            more.forEach(edit ->
-                    edits.addObject()
-                            .put("id", edit.id())
-                            .put("side", edit.side())
-                            .putRawValue("changes", new RawValue(edit.change().json())));
+            more.forEach(edit -> edits.addObject()
+                    .put("id", edit.id())
+                    .put("side", edit.side())
+                    .putRawValue("changes", new RawValue(edit.change().json())));
             send(message.toString());
         }
     }
@@ -228,7 +226,8 @@ final class SharedLine {
         SharedActions.requireRecent(shared, rounds.house().now());
         var edit = new Edit(id, shared.side().id(), Change.of(json.path("changes")));
         if (rounds.text(shared.id(), name).add(whole(json, "n"), edit)) {
-            rooms.tell(shared.id(), LiveRooms.message("edited").put("text", name).toString());
+            rooms.tell(
+                    shared.id(), LiveRooms.message("edited").put("text", name).toString());
         }
     }
 

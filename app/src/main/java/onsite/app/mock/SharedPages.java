@@ -36,8 +36,7 @@ public final class SharedPages implements Routes {
     /// Enough to grade the round, and to go through the debrief.
     private static final Duration OPEN_AFTERWARD = Duration.ofHours(1);
 
-    private static final DateTimeFormatter UNTIL =
-            DateTimeFormatter.ofPattern("MMMM d, HH:mm z", Locale.US);
+    private static final DateTimeFormatter UNTIL = DateTimeFormatter.ofPattern("MMMM d, HH:mm z", Locale.US);
 
     private final House house;
     private final SharedRounds rounds;
@@ -65,23 +64,18 @@ public final class SharedPages implements Routes {
 
     /// @param served whether these routes serve a round
     private void addGuest(RoutesConfig routes, Predicate<String> served) {
-        Function<Context, Context> checked =
-                context -> {
-                    if (!served.test(context.pathParam("id"))) {
-                        throw SharedRounds.unknown();
-                    }
-                    return context;
-                };
+        Function<Context, Context> checked = context -> {
+            if (!served.test(context.pathParam("id"))) {
+                throw SharedRounds.unknown();
+            }
+            return context;
+        };
         routes.get(GUEST, explained(context -> visit(checked.apply(context))), Access.ANYONE);
         routes.post(GUEST, explained(context -> sit(checked.apply(context))), Access.ANYONE);
         addSeat(routes, GUEST, checked.andThen(rounds::ofGuest), Access.ANYONE);
     }
 
-    private void addSeat(
-            RoutesConfig routes,
-            String path,
-            Function<Context, SharedRound> seat,
-            RouteRole... access) {
+    private void addSeat(RoutesConfig routes, String path, Function<Context, SharedRound> seat, RouteRole... access) {
         new SharedActions(rounds, briefs, seat).addTo(routes, path, access);
         new SharedDrawing(house.templates(), seat).addTo(routes, path, access);
         SharedLine.addTo(routes, path + "/live", rounds, seat, access);
@@ -103,8 +97,7 @@ public final class SharedPages implements Routes {
     }
 
     private void page(Context context, String template, String title, Object view) {
-        house.templates()
-                .show(context, "mock/shared-" + template, title, Chrome.Section.MOCK, view);
+        house.templates().show(context, "mock/shared-" + template, title, Chrome.Section.MOCK, view);
     }
 
     /// Changes nothing, because chat apps open links to preview them.
@@ -115,14 +108,13 @@ public final class SharedPages implements Routes {
             return;
         }
         SharedRound shared = rounds.read(link, false);
-        var view =
-                new SharedView.Welcome(
-                        shared.address(),
-                        link.hostName(),
-                        shared.interviews(),
-                        SharedViews.subject(shared),
-                        SessionId.next(house.random()).text(),
-                        InvitePages.memberName(context));
+        var view = new SharedView.Welcome(
+                shared.address(),
+                link.hostName(),
+                shared.interviews(),
+                SharedViews.subject(shared),
+                SessionId.next(house.random()).text(),
+                InvitePages.memberName(context));
         page(context, "welcome", "Mock interview with " + link.hostName(), view);
     }
 
@@ -130,10 +122,9 @@ public final class SharedPages implements Routes {
         RoundLink link = rounds.open(context);
         String address = SharedRound.GUEST + link.id();
         if (!link.seats(SharedRounds.secret(context))) {
-            String secret =
-                    SessionId.of(Forms.field(context, "secret"))
-                            .orElseGet(() -> SessionId.next(house.random()))
-                            .text();
+            String secret = SessionId.of(Forms.field(context, "secret"))
+                    .orElseGet(() -> SessionId.next(house.random()))
+                    .text();
             rounds.links().seat(link.id(), InvitePages.name(context), secret);
             if (!rounds.open(context).seats(secret)) {
                 throw SharedRounds.taken(link);
@@ -148,9 +139,7 @@ public final class SharedPages implements Routes {
                                             address,
                                             Duration.between(house.now(), link.keptUntil())
                                                     .toSeconds(),
-                                            Visitor.link(context, "").startsWith("https:")
-                                                    ? "; Secure"
-                                                    : ""));
+                                            Visitor.link(context, "").startsWith("https:") ? "; Secure" : ""));
             rounds.mocks().live().changed(link.id());
         }
         context.redirect(address, HttpStatus.SEE_OTHER);
@@ -163,9 +152,7 @@ public final class SharedPages implements Routes {
                 if (!shared.host()) {
                     throw SharedRounds.expired(shared.link());
                 }
-                var view =
-                        new SharedView.Invitation(
-                                views.seat(shared), SharedViews.subject(shared), access);
+                var view = new SharedView.Invitation(views.seat(shared), SharedViews.subject(shared), access);
                 page(context, "invitation", "Interview with a friend", view);
             }
             case READY, RUNNING -> {
@@ -211,17 +198,12 @@ public final class SharedPages implements Routes {
             var _ = rounds.open(context);
             Instant opened = house.now();
             Routes friend =
-                    routes ->
-                            addGuest(
-                                    routes,
-                                    id -> id.equals(shared.id().text()) && !isDue(shared, opened));
+                    routes -> addGuest(routes, id -> id.equals(shared.id().text()) && !isDue(shared, opened));
             network.open(
                     shared.id(),
                     address,
                     context.port() + 1,
-                    new Site(
-                            List.of(friend, new AssetPages(house.templates()::assets)),
-                            this::refuse),
+                    new Site(List.of(friend, new AssetPages(house.templates()::assets)), this::refuse),
                     () -> isDue(shared, opened));
         }
         context.redirect(shared.address(), HttpStatus.SEE_OTHER);

@@ -20,12 +20,7 @@ import onsite.exercise.Language;
 /// @param round paused at 0:00 until the interviewer starts the clock
 /// @param events how many the round has; 0 until the interviewer starts the clock
 /// @param run the latest code that either of them ran
-record SharedRound(
-        RoundLink link,
-        boolean host,
-        RoundState round,
-        int events,
-        Optional<StoredSubmission> run) {
+record SharedRound(RoundLink link, boolean host, RoundState round, int events, Optional<StoredSubmission> run) {
     static final String HOST = "/together/";
     static final String GUEST = "/r/";
     static final String NOTES = "notes";
@@ -78,8 +73,7 @@ record SharedRound(
         if (events > 0) {
             return round.ended() ? Phase.OVER : Phase.RUNNING;
         }
-        if (link.withdrawn()
-                || now.isAfter(link.isTaken() ? link.worksUntil() : link.invitesUntil())) {
+        if (link.withdrawn() || now.isAfter(link.isTaken() ? link.worksUntil() : link.invitesUntil())) {
             return Phase.CALLED_OFF;
         }
         return link.isTaken() ? Phase.READY : Phase.INVITED;
@@ -87,10 +81,8 @@ record SharedRound(
 
     /// The names of the shared texts that this side may read and write.
     List<String> texts() {
-        Stream<String> both =
-                isCoding() ? Stream.of(Language.values()).map(Language::id) : Stream.of(DRAWING);
-        return Stream.concat(
-                        both.filter(_ -> events > 0), Stream.of(NOTES).filter(_ -> interviews()))
+        Stream<String> both = isCoding() ? Stream.of(Language.values()).map(Language::id) : Stream.of(DRAWING);
+        return Stream.concat(both.filter(_ -> events > 0), Stream.of(NOTES).filter(_ -> interviews()))
                 .toList();
     }
 

@@ -93,10 +93,9 @@ record SharedRounds(Mocks mocks) {
     SharedRound read(RoundLink link, boolean host) {
         Journal journal = house().store().journal(link.candidate());
         List<Event> events = journal.sessions().of(link.id());
-        RoundState round =
-                RoundState.of(events.isEmpty() ? unbegun(link) : events)
-                        .filter(each -> each.items().size() == 1)
-                        .orElseThrow(SharedRounds::unknown);
+        RoundState round = RoundState.of(events.isEmpty() ? unbegun(link) : events)
+                .filter(each -> each.items().size() == 1)
+                .orElseThrow(SharedRounds::unknown);
         RoundItem item = round.items().getFirst();
         return new SharedRound(
                 link,
@@ -127,8 +126,7 @@ record SharedRounds(Mocks mocks) {
         return new Refusal(
                 403,
                 "This seat is taken",
-                "Somebody has already used this link. If that was you, open it in the same browser. "
-                        + askAgain(link));
+                "Somebody has already used this link. If that was you, open it in the same browser. " + askAgain(link));
     }
 
     static Refusal expired(RoundLink link) {
@@ -140,7 +138,6 @@ record SharedRounds(Mocks mocks) {
     }
 
     static Refusal unknown() {
-        return new Refusal(
-                404, "No such round", "There's no interview at this address. Check the link.");
+        return new Refusal(404, "No such round", "There's no interview at this address. Check the link.");
     }
 }

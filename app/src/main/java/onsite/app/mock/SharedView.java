@@ -122,12 +122,7 @@ public record SharedView(
     /// @param secret that will identify them, so that pressing Start twice does no harm
     /// @param name theirs, if they're signed in to a group
     public record Welcome(
-            String address,
-            String host,
-            boolean interviews,
-            String subject,
-            String secret,
-            String name) {}
+            String address, String host, boolean interviews, String subject, String secret, String name) {}
 
     /// The form for a new link.
     ///

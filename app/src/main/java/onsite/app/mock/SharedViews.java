@@ -86,16 +86,14 @@ record SharedViews(SharedRounds rounds, Briefs briefs) {
                 problem.map(it -> Statement.of(it, brief.asks())),
                 problem.isPresent() ? Html.NONE : Markdown.render(brief.asks()),
                 problem.filter(it -> !it.examples().isEmpty())
-                        .map(it ->
-                                Notation.showInput(
-                                        it.signature(), it.examples().getFirst().input()))
+                        .map(it -> Notation.showInput(
+                                it.signature(), it.examples().getFirst().input()))
                         .orElse(""));
     }
 
     private static List<Shown> shown(RoundItem item, Interview secrets) {
         SortedMap<Integer, Shown> shown = new TreeMap<>();
-        item.said()
-                .forEach(it -> shown.put(it.seq(), new Shown(false, Markdown.render(it.text()))));
+        item.said().forEach(it -> shown.put(it.seq(), new Shown(false, Markdown.render(it.text()))));
         for (RoundItem.Hint hint : item.hints()) {
             if (hint.index() < secrets.hints().size()) {
                 String text = secrets.hints().get(hint.index());
@@ -114,7 +112,8 @@ record SharedViews(SharedRounds rounds, Briefs briefs) {
         return new SharedView.Guide(
                 used.toSeconds(),
                 round.plan().minutes(),
-                Words.clock(Duration.ofMinutes(round.plan().minutes()).minus(used).abs()),
+                Words.clock(
+                        Duration.ofMinutes(round.plan().minutes()).minus(used).abs()),
                 SessionViews.stages(house().interview(), round, item, now),
                 item.stage(),
                 Optional.ofNullable(house().interview().frames().get(item.plan().type()))
@@ -124,12 +123,8 @@ record SharedViews(SharedRounds rounds, Briefs briefs) {
                         .orElse(List.of()),
                 prompts(shared, secrets.clarifications(), SharedActions::answer),
                 IntStream.range(0, secrets.hints().size())
-                        .mapToObj(i ->
-                                new Prompt(
-                                        i,
-                                        Html.NONE,
-                                        Markdown.render(secrets.hints().get(i)),
-                                        item.hasHint(i)))
+                        .mapToObj(i -> new Prompt(
+                                i, Html.NONE, Markdown.render(secrets.hints().get(i)), item.hasHint(i)))
                         .toList(),
                 prompts(shared, secrets.followUps(), Question::question),
                 secrets.signals(),
@@ -142,12 +137,11 @@ record SharedViews(SharedRounds rounds, Briefs briefs) {
             SharedRound shared, List<Question> questions, Function<Question, String> written) {
         List<Prompt> prompts = new ArrayList<>();
         for (Question question : questions) {
-            prompts.add(
-                    new Prompt(
-                            prompts.size(),
-                            Markdown.render(question.question()),
-                            Markdown.render(question.answer()),
-                            SharedActions.isShown(shared, written.apply(question))));
+            prompts.add(new Prompt(
+                    prompts.size(),
+                    Markdown.render(question.question()),
+                    Markdown.render(question.answer()),
+                    SharedActions.isShown(shared, written.apply(question))));
         }
         return prompts;
     }
@@ -157,15 +151,14 @@ record SharedViews(SharedRounds rounds, Briefs briefs) {
         return Optional.of(text)
                 .filter(_ -> {
                     int parts = Shapes.names(text).size();
-                    return parts > 0
-                            && parts <= SharedDrawing.PARTS_MAX
-                            && !Canvas.isTooLarge(text);
+                    return parts > 0 && parts <= SharedDrawing.PARTS_MAX && !Canvas.isTooLarge(text);
                 })
                 .map(_ -> Canvas.of(text, "", Map.of()));
     }
 
     private Optional<Rubric> rubric(RoundState round) {
-        return Optional.ofNullable(house().interview().rubrics().get(round.plan().type()));
+        return Optional.ofNullable(
+                house().interview().rubrics().get(round.plan().type()));
     }
 
     SharedView.Debrief debrief(SharedRound shared, SharedView.Access access) {
@@ -219,14 +212,13 @@ record SharedViews(SharedRounds rounds, Briefs briefs) {
         if (shared.isCoding()) {
             List<String> runs = new ArrayList<>();
             for (RoundItem.Sent sent : item.submissions()) {
-                runs.add(
-                        rounds.sessions(shared)
-                                        .scores()
-                                        .judgement(sent.id())
-                                        .map(Judgement::label)
-                                        .orElse("No verdict yet")
-                                + " at "
-                                + Words.clock(item.at(sent.seq())));
+                runs.add(rounds.sessions(shared)
+                                .scores()
+                                .judgement(sent.id())
+                                .map(Judgement::label)
+                                .orElse("No verdict yet")
+                        + " at "
+                        + Words.clock(item.at(sent.seq())));
             }
             String tests = runs.isEmpty() ? "Nobody ran all tests." : String.join("\n", runs);
             rows.add(new Row("Tests", 0, 0, "", tests));

@@ -49,20 +49,17 @@ public final class StageTimes {
         List<OfStage> stages = new ArrayList<>();
         for (int i = 0; i < frame.stages().size(); i++) {
             int stage = i;
-            List<Long> millis =
-                    items.stream()
-                            .flatMap(item ->
-                                    item.millisByStage().entrySet().stream()
-                                            .filter(entry -> entry.getKey() == stage)
-                                            .map(Map.Entry::getValue))
-                            .sorted()
-                            .toList();
-            stages.add(
-                    new OfStage(
-                            frame.stages().get(i).name(),
-                            frame.stages().get(i).minutes(),
-                            Duration.ofMillis(millis.isEmpty() ? 0 : median(millis)),
-                            millis.size()));
+            List<Long> millis = items.stream()
+                    .flatMap(item -> item.millisByStage().entrySet().stream()
+                            .filter(entry -> entry.getKey() == stage)
+                            .map(Map.Entry::getValue))
+                    .sorted()
+                    .toList();
+            stages.add(new OfStage(
+                    frame.stages().get(i).name(),
+                    frame.stages().get(i).minutes(),
+                    Duration.ofMillis(millis.isEmpty() ? 0 : median(millis)),
+                    millis.size()));
         }
         return new OfRound(frame.name(), items.size(), stages);
     }
@@ -70,8 +67,6 @@ public final class StageTimes {
     /// @param sorted not empty
     private static long median(List<Long> sorted) {
         int middle = sorted.size() / 2;
-        return sorted.size() % 2 == 1
-                ? sorted.get(middle)
-                : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
+        return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 }

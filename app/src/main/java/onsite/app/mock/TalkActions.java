@@ -31,8 +31,7 @@ final class TalkActions implements Routes {
     /// The words of all problems; empty until somebody explains an approach.
     private volatile Set<String> vocabulary = Set.of();
 
-    private record Turn(
-            Context context, MockVisit mock, RoundState round, RoundItem item, Problem problem) {
+    private record Turn(Context context, MockVisit mock, RoundState round, RoundItem item, Problem problem) {
         ObjectNode body() {
             return SessionActions.body(item);
         }
@@ -62,10 +61,9 @@ final class TalkActions implements Routes {
         MockVisit mock = mocks.visit(context);
         RoundState round = mock.find().round(context);
         round.current()
-                .ifPresent(item ->
-                        mock.rounds()
-                                .modelTurns(round, item)
-                                .reply(mock.rounds().conversation(round, item)));
+                .ifPresent(item -> mock.rounds()
+                        .modelTurns(round, item)
+                        .reply(mock.rounds().conversation(round, item)));
         SessionActions.back(context, round);
     }
 
@@ -80,10 +78,7 @@ final class TalkActions implements Routes {
     private void ask(Turn turn) {
         Map<Integer, Question> questions = Clarifications.of(turn.problem());
         if (turn.item().asked().size() >= QUESTIONS_MAX) {
-            throw new Refusal(
-                    409,
-                    "Too many questions",
-                    "You can ask up to " + QUESTIONS_MAX + " questions.");
+            throw new Refusal(409, "Too many questions", "You can ask up to " + QUESTIONS_MAX + " questions.");
         }
         if (turn.context().formParam("question") == null) {
             say(turn, SessionForms.required(turn.context(), "text", "a question"), questions);
@@ -100,15 +95,12 @@ final class TalkActions implements Routes {
         RoundItem item = turn.item();
         boolean accepted = turn.mock().sessions().accepted(item).isPresent();
         Intent intent =
-                Clarifications.quoted(text, questions).isPresent()
-                        ? Intent.QUESTION
-                        : Intents.of(text, item, accepted);
+                Clarifications.quoted(text, questions).isPresent() ? Intent.QUESTION : Intents.of(text, item, accepted);
         ObjectNode body = turn.body().put("text", text);
         if (Intents.takesHint(text, item) && turn.reactions().hasHint(Integer.MAX_VALUE)) {
             hint(turn);
         } else if (intent == Intent.QUESTION) {
-            TypedQuestion.Meant meant =
-                    Clarifications.meant(mocks.house().understanding(), text, questions);
+            TypedQuestion.Meant meant = Clarifications.meant(mocks.house().understanding(), text, questions);
             if (meant.sure()) {
                 body.put("question", meant.questions().getFirst());
             } else {
@@ -120,8 +112,7 @@ final class TalkActions implements Routes {
                 : intent == Intent.REMARK && turn.reactions().doubts()) {
             // It answers the interviewer's question about the approach.
             Costs before = item.stated().orElse(new Costs("", ""));
-            String time =
-                    new ApproachWords(text).time().map(Growth::notation).orElse(before.time());
+            String time = new ApproachWords(text).time().map(Growth::notation).orElse(before.time());
             approach(turn, text, new Costs(time, before.space()));
         } else {
             turn.add(Kind.ASKED, body.put("intent", intent.id()));
@@ -130,24 +121,17 @@ final class TalkActions implements Routes {
 
     private static void hint(Turn turn) {
         int hints = turn.problem().interview().hints().size();
-        int next =
-                IntStream.range(0, hints)
-                        .filter(hint -> !turn.item().hasHint(hint))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        409,
-                                        "No more hints",
-                                        "You've seen all " + hints + " hints."));
+        int next = IntStream.range(0, hints)
+                .filter(hint -> !turn.item().hasHint(hint))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(409, "No more hints", "You've seen all " + hints + " hints."));
         turn.add(Kind.HINT, turn.body().put("hint", next).put("given", false));
     }
 
     private void approach(Turn turn) {
         Context context = turn.context();
         approach(
-                turn,
-                SessionForms.text(context, "text"),
-                new Costs(stated(context, "time"), stated(context, "space")));
+                turn, SessionForms.text(context, "text"), new Costs(stated(context, "time"), stated(context, "space")));
     }
 
     /// Any approach lets the candidate run code, but only one that the interviewer has no question
@@ -161,7 +145,12 @@ final class TalkActions implements Routes {
         int stage = turn.reactions().doubt(approach).isEmpty() ? Conversation.CODE : 1;
         MockVisit mock = turn.mock();
         if (turn.item().stage() < stage
-                && mock.rounds().stages(turn.round(), turn.item(), mock.sessions().now()).size()
+                && mock.rounds()
+                                .stages(
+                                        turn.round(),
+                                        turn.item(),
+                                        mock.sessions().now())
+                                .size()
                         > stage) {
             turn.add(Kind.STAGE, turn.body().put("stage", stage));
         }
@@ -169,21 +158,16 @@ final class TalkActions implements Routes {
 
     /// Empty if the candidate didn't choose one.
     private static String stated(Context context, String name) {
-        return SessionForms.text(context, name).isEmpty()
-                ? ""
-                : SessionActions.growth(context, name);
+        return SessionForms.text(context, name).isEmpty() ? "" : SessionActions.growth(context, name);
     }
 
     private Set<String> vocabulary() {
         if (vocabulary.isEmpty()) {
-            vocabulary =
-                    mocks.house().catalog().problems().values().stream()
-                            .flatMap(each ->
-                                    Stream.concat(
-                                            Stream.of(each.statement(), each.editorial()),
-                                            each.interview().hints().stream()))
-                            .flatMap(text -> new ApproachWords(text).stems().stream())
-                            .collect(Collectors.toUnmodifiableSet());
+            vocabulary = mocks.house().catalog().problems().values().stream()
+                    .flatMap(each -> Stream.concat(
+                            Stream.of(each.statement(), each.editorial()), each.interview().hints().stream()))
+                    .flatMap(text -> new ApproachWords(text).stems().stream())
+                    .collect(Collectors.toUnmodifiableSet());
         }
         return vocabulary;
     }

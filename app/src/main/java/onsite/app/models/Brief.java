@@ -13,8 +13,7 @@ public record Brief(Task task, String facts, List<String> transcript) {
     private static final int LINES_MAX = 14;
     private static final int LINE_MAX = 4_000;
 
-    private static final String ROLE =
-            """
+    private static final String ROLE = """
             You are a software engineer who interviews a candidate. Speak directly to them, in plain \
             English, without lists or code. Rely only on the facts below. Never say whether something \
             is right or good, and never give a score, a grade, a hiring decision, or a number of your \
@@ -24,21 +23,16 @@ public record Brief(Task task, String facts, List<String> transcript) {
     /// What the interviewer does next.
     public enum Task {
         PROBE("Ask one short question about the weakest point of what the candidate just said."),
-        DEBUG(
-                "The candidate's code failed. Ask one short question that helps them find the"
-                        + " mistake on their own."),
-        FOLLOW_UP(
-                "Ask one short follow-up question about what's vague or missing in the candidate's"
-                        + " answer, such as what they did themselves, or how it turned out."),
-        ANSWER(
-                "If the facts answer the candidate's last question, answer it in one sentence."
-                        + " Otherwise, ask them what they would assume."),
-        HINT(
-                "The candidate just got a hint. In at most two sentences, connect it to their work,"
-                        + " and suggest one small next step."),
-        COMMENT(
-                "In at most three sentences, say what's vague or missing in the candidate's answer,"
-                        + " and what you'd ask next.");
+        DEBUG("The candidate's code failed. Ask one short question that helps them find the"
+                + " mistake on their own."),
+        FOLLOW_UP("Ask one short follow-up question about what's vague or missing in the candidate's"
+                + " answer, such as what they did themselves, or how it turned out."),
+        ANSWER("If the facts answer the candidate's last question, answer it in one sentence."
+                + " Otherwise, ask them what they would assume."),
+        HINT("The candidate just got a hint. In at most two sentences, connect it to their work,"
+                + " and suggest one small next step."),
+        COMMENT("In at most three sentences, say what's vague or missing in the candidate's answer,"
+                + " and what you'd ask next.");
 
         private final String instruction;
 
@@ -54,11 +48,10 @@ public record Brief(Task task, String facts, List<String> transcript) {
     /// Cuts what wouldn't fit into the context of a small model.
     public Brief {
         facts = cut(facts.strip(), FACTS_MAX);
-        transcript =
-                transcript.stream()
-                        .skip(Math.max(0, transcript.size() - LINES_MAX))
-                        .map(line -> cut(line, LINE_MAX))
-                        .toList();
+        transcript = transcript.stream()
+                .skip(Math.max(0, transcript.size() - LINES_MAX))
+                .map(line -> cut(line, LINE_MAX))
+                .toList();
     }
 
     public static String line(boolean candidate, String text) {

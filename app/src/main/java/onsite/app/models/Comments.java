@@ -23,17 +23,13 @@ public record Comments(OwnModel own, Templates templates) implements Routes {
 
     private void comment(Context context) {
         LanguageModel model =
-                own.get()
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        409, "No language model", "Choose one in Setup first."));
-        var brief =
-                new Brief(
-                        Brief.Task.COMMENT,
-                        "The answer may be a transcript of speech, so ignore its spelling.",
-                        List.of(
-                                Brief.line(false, Forms.text(context, "question", ANSWER_MAX)),
-                                Brief.line(true, Forms.text(context, "answer", ANSWER_MAX))));
+                own.get().orElseThrow(() -> new Refusal(409, "No language model", "Choose one in Setup first."));
+        var brief = new Brief(
+                Brief.Task.COMMENT,
+                "The answer may be a transcript of speech, so ignore its spelling.",
+                List.of(
+                        Brief.line(false, Forms.text(context, "question", ANSWER_MAX)),
+                        Brief.line(true, Forms.text(context, "answer", ANSWER_MAX))));
         try {
             String text = Restraint.kept(model.reply(brief.messages(), Remarks.TOKENS_MAX), brief);
             var comment = new Comment(model.server().model(), text);

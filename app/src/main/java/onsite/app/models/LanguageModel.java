@@ -52,8 +52,9 @@ public record LanguageModel(ModelServer server, Duration patience) {
         if (response.statusCode() != 200) {
             throw new Unavailable(refusal(response.statusCode()));
         }
-        String text =
-                content(response.body()).replaceAll("(?s)<think>.*?(?:</think>|$)", "").strip();
+        String text = content(response.body())
+                .replaceAll("(?s)<think>.*?(?:</think>|$)", "")
+                .strip();
         if (text.isEmpty()) {
             throw new Unavailable(server.model() + " sent an empty reply.");
         }
@@ -66,22 +67,18 @@ public record LanguageModel(ModelServer server, Duration patience) {
     }
 
     private HttpResponse<String> post(ObjectNode body, long deadline) throws Unavailable {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(server.address() + "/chat/completions"))
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server.address() + "/chat/completions"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
         if (!server.key().isEmpty()) {
             request.header("Authorization", "Bearer " + server.key());
         }
-        HttpClient client =
-                HttpClient.newBuilder()
-                        .followRedirects(HttpClient.Redirect.NEVER)
-                        .version(HttpClient.Version.HTTP_1_1) // some servers choke on an upgrade
-                        .build();
+        HttpClient client = HttpClient.newBuilder()
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .version(HttpClient.Version.HTTP_1_1) // some servers choke on an upgrade
+                .build();
         try {
-            return client.sendAsync(
-                            request.build(),
-                            BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX))
+            return client.sendAsync(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX))
                     .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw new Unavailable(server.model() + " took too long to reply.");
@@ -110,10 +107,8 @@ public record LanguageModel(ModelServer server, Duration patience) {
     private String refusal(int status) {
         return switch (status) {
             case 301, 302, 303, 307, 308 ->
-                    server.host() + " redirects to another address, which Onsite doesn't follow.";
-            case 401, 403 ->
-                    server.host()
-                            + (server.key().isEmpty() ? " needs a key." : " rejected your key.");
+                server.host() + " redirects to another address, which Onsite doesn't follow.";
+            case 401, 403 -> server.host() + (server.key().isEmpty() ? " needs a key." : " rejected your key.");
             case 404 -> server.address() + " has no model called " + server.model() + ".";
             case 429 -> server.host() + " is busy, or you've used up your quota.";
             default -> server.host() + " returned status " + status + ".";

@@ -17,16 +17,13 @@ public record ModelServer(URI address, String model, String key) {
     public static Optional<URI> address(String typed) {
         try {
             var uri = new URI(typed.strip().replaceFirst("(?:/chat/completions)?/*$", ""));
-            boolean plain =
-                    Set.of("http", "https").contains(String.valueOf(uri.getScheme()))
-                            && uri.getHost() != null
-                            && uri.getPort() <= PORT_MAX
-                            && uri.getUserInfo() == null
-                            && uri.getQuery() == null
-                            && uri.getFragment() == null;
-            return Optional.of(uri)
-                    .filter(_ -> plain)
-                    .map(it -> it.getPath().isEmpty() ? it.resolve("/v1") : it);
+            boolean plain = Set.of("http", "https").contains(String.valueOf(uri.getScheme()))
+                    && uri.getHost() != null
+                    && uri.getPort() <= PORT_MAX
+                    && uri.getUserInfo() == null
+                    && uri.getQuery() == null
+                    && uri.getFragment() == null;
+            return Optional.of(uri).filter(_ -> plain).map(it -> it.getPath().isEmpty() ? it.resolve("/v1") : it);
         } catch (URISyntaxException e) {
             return Optional.empty();
         }

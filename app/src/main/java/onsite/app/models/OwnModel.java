@@ -47,11 +47,8 @@ public final class OwnModel {
         String model = saved.getProperty("model", "");
         String key = saved.getProperty("key", "");
         String seconds = saved.getProperty("seconds", "");
-        Duration patience =
-                Duration.ofSeconds(
-                        seconds.matches("\\d{1,9}")
-                                ? Math.clamp(Integer.parseInt(seconds), 1, SECONDS_MAX)
-                                : SECONDS);
+        Duration patience = Duration.ofSeconds(
+                seconds.matches("\\d{1,9}") ? Math.clamp(Integer.parseInt(seconds), 1, SECONDS_MAX) : SECONDS);
         return ModelServer.address(saved.getProperty("address", ""))
                 .filter(_ -> !model.isBlank() && ModelServer.isKey(key))
                 .map(address -> new LanguageModel(new ModelServer(address, model, key), patience));

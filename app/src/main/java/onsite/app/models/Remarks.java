@@ -55,11 +55,10 @@ public final class Remarks {
         return entries.all(conversation).stream()
                 .map(entry -> entry.body().fields())
                 .filter(fields -> fields.getOrDefault("turn", "").matches("\\d{1,9}"))
-                .map(fields ->
-                        new Remark(
-                                Integer.parseInt(fields.getOrDefault("turn", "")),
-                                fields.getOrDefault("model", ""),
-                                fields.getOrDefault("text", "")))
+                .map(fields -> new Remark(
+                        Integer.parseInt(fields.getOrDefault("turn", "")),
+                        fields.getOrDefault("model", ""),
+                        fields.getOrDefault("text", "")))
                 .toList();
     }
 
@@ -67,9 +66,7 @@ public final class Remarks {
     public Optional<Awaited> awaited(int turn, String action, String button) {
         CompletableFuture<String> asked = own.asked.get(key(turn));
         String failure = asked == null ? "" : asked.getNow("");
-        return own.name()
-                .filter(_ -> isOpen(turn))
-                .map(model -> new Awaited(action, model, button, failure));
+        return own.name().filter(_ -> isOpen(turn)).map(model -> new Awaited(action, model, button, failure));
     }
 
     private boolean isOpen(int turn) {
@@ -86,8 +83,7 @@ public final class Remarks {
             return;
         }
         var mine = new CompletableFuture<String>();
-        CompletableFuture<String> asked =
-                own.asked.merge(key(turn), mine, (old, _) -> old.isDone() ? mine : old);
+        CompletableFuture<String> asked = own.asked.merge(key(turn), mine, (old, _) -> old.isDone() ? mine : old);
         if (!asked.equals(mine)) {
             asked.join();
             return;
@@ -106,8 +102,7 @@ public final class Remarks {
         }
     }
 
-    private void store(int turn, LanguageModel model, Brief brief)
-            throws LanguageModel.Unavailable {
+    private void store(int turn, LanguageModel model, Brief brief) throws LanguageModel.Unavailable {
         String text = Restraint.kept(model.reply(brief.messages(), TOKENS_MAX), brief);
         Map<String, String> fields =
                 Map.of("turn", String.valueOf(turn), "model", model.server().model(), "text", text);

@@ -17,37 +17,33 @@ final class Restraint {
     private static final int SENTENCE_MAX = 400; // characters
 
     private static final Pattern NOT_SPEECH =
-            Pattern.compile(
-                    "(?ms)```.*?(?:```|\\z)|^\\W*Candidate\\W*:.*|^\\W*Interviewer\\W*:\\**"
-                            + "|^ *(?:[-*#>]+|\\d+\\.) |\\*\\*|[\"“”]");
+            Pattern.compile("(?ms)```.*?(?:```|\\z)|^\\W*Candidate\\W*:.*|^\\W*Interviewer\\W*:\\**"
+                    + "|^ *(?:[-*#>]+|\\d+\\.) |\\*\\*|[\"“”]");
     private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=[.?!])\\s+|\\n+");
 
     private static final Pattern GRADE =
-            Pattern.compile(
-                    "\\b(?:no.?hire|hire|(?:your|a|the|final) (?:grade|verdict|rating)|your score"
-                            + "|i(?:'d| would| will)? (?:give|rate|score|grade)|out of (?:\\d|five|ten)"
-                            + "|strong (?:yes|no)|you(?:'ve| have|'d| would|'ll| will)? (?:pass|fail)(?:ed)?\\b(?! (?:in|it|the \\w+ to|an?)\\b)"
-                            + "|(?:good|great|nice|excellent|perfect|solid|strong) (?:job|work|answer|approach|idea|start|solution|story|design|thinking)"
-                            + "|well done|right track|spot on"
-                            + "|(?:that|this|it|you|your \\w+)(?:'s|'re| is| are| looks| seems| sounds)(?: \\w+)?"
-                            + " (?:correct|right|wrong|incorrect|good|great|fine|optimal)(?=[,.!;]| but| and))"
-                            + "|^(?:great|good|nice|perfect|excellent|exactly|correct|right|wrong)\\b");
+            Pattern.compile("\\b(?:no.?hire|hire|(?:your|a|the|final) (?:grade|verdict|rating)|your score"
+                    + "|i(?:'d| would| will)? (?:give|rate|score|grade)|out of (?:\\d|five|ten)"
+                    + "|strong (?:yes|no)|you(?:'ve| have|'d| would|'ll| will)? (?:pass|fail)(?:ed)?\\b(?! (?:in|it|the \\w+ to|an?)\\b)"
+                    + "|(?:good|great|nice|excellent|perfect|solid|strong) (?:job|work|answer|approach|idea|start|solution|story|design|thinking)"
+                    + "|well done|right track|spot on"
+                    + "|(?:that|this|it|you|your \\w+)(?:'s|'re| is| are| looks| seems| sounds)(?: \\w+)?"
+                    + " (?:correct|right|wrong|incorrect|good|great|fine|optimal)(?=[,.!;]| but| and))"
+                    + "|^(?:great|good|nice|perfect|excellent|exactly|correct|right|wrong)\\b");
 
     /// Fine in a question, such as "Why is that correct?"
     private static final Pattern JUDGING =
-            Pattern.compile(
-                    "\\b(?:(?:in)?correct(?:ly)?|wrong|accepted|optimal|perfect|excellent|great|good|solid"
-                            + "|impressive|strong|weak|poor|(?:will|would|should|won't|doesn't|does not) (?:work|pass|fail)"
-                            + "|works|passes|fails|scores?|points|grades?)\\b");
+            Pattern.compile("\\b(?:(?:in)?correct(?:ly)?|wrong|accepted|optimal|perfect|excellent|great|good|solid"
+                    + "|impressive|strong|weak|poor|(?:will|would|should|won't|doesn't|does not) (?:work|pass|fail)"
+                    + "|works|passes|fails|scores?|points|grades?)\\b");
 
     private static final Pattern NUMBER = Pattern.compile("\\d+(?:[.,]\\d+)*");
     private static final Pattern GROWTH = Pattern.compile("\\bo\\([^)]*\\)");
     private static final Pattern TECHNIQUE =
-            Pattern.compile(
-                    "\\b(?:hash|dictionar|two.pointer|sliding window|binary search|sort|heap|priority queue"
-                            + "|stack|queue|deque|trie\\b|prefix sum|dynamic programming|dp\\b|memoiz|greedy"
-                            + "|backtrack|recurs|bfs|dfs|breadth.first|depth.first|union.find|topological"
-                            + "|dijkstra|kadane|xor|bitmask|monotonic|cach|shard|replica|cdn|load balanc)");
+            Pattern.compile("\\b(?:hash|dictionar|two.pointer|sliding window|binary search|sort|heap|priority queue"
+                    + "|stack|queue|deque|trie\\b|prefix sum|dynamic programming|dp\\b|memoiz|greedy"
+                    + "|backtrack|recurs|bfs|dfs|breadth.first|depth.first|union.find|topological"
+                    + "|dijkstra|kadane|xor|bitmask|monotonic|cach|shard|replica|cdn|load balanc)");
 
     private Restraint() {}
 
@@ -57,8 +53,7 @@ final class Restraint {
         return BETWEEN_SENTENCES
                 .splitAsStream(NOT_SPEECH.matcher(reply).replaceAll(""))
                 .map(String::strip)
-                .filter(sentence ->
-                        sentence.length() <= SENTENCE_MAX && sentence.matches(".*\\p{L}.*[.?!]"))
+                .filter(sentence -> sentence.length() <= SENTENCE_MAX && sentence.matches(".*\\p{L}.*[.?!]"))
                 .filter(sentence -> sentence.endsWith("?") || !brief.task().onlyAsks())
                 .filter(sentence -> mayBeSaid(plain(sentence), known))
                 .distinct()
@@ -74,8 +69,7 @@ final class Restraint {
                 && (asks || !JUDGING.matcher(sentence).find())
                 // A question may have a small example, such as [3, 3].
                 && all(NUMBER, sentence).stream()
-                        .allMatch(
-                                it -> numbers.contains(it) || (asks && it.matches("\\d(?:,\\d)*")))
+                        .allMatch(it -> numbers.contains(it) || (asks && it.matches("\\d(?:,\\d)*")))
                 && all(GROWTH, known).containsAll(all(GROWTH, sentence))
                 && all(TECHNIQUE, known).containsAll(all(TECHNIQUE, sentence));
     }

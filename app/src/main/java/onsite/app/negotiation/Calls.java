@@ -22,8 +22,10 @@ import onsite.career.offer.Money;
 /// Turns a practice that isn't over into what the page of its call shows.
 final class Calls {
     /// The amounts of all sentences.
-    static final List<String> FIELDS =
-            Stream.of(Kind.values()).filter(Kind::hasAmount).map(kind -> field(kind.id())).toList();
+    static final List<String> FIELDS = Stream.of(Kind.values())
+            .filter(Kind::hasAmount)
+            .map(kind -> field(kind.id()))
+            .toList();
 
     private Calls() {}
 
@@ -58,11 +60,10 @@ final class Calls {
     /// Whether the candidate can say this. If not, the form has a complaint about its [#field].
     static boolean check(Negotiation practice, String kind, Form form) {
         String field = field(kind);
-        Optional<Kind> chosen =
-                practice.sayings().stream()
-                        .map(Saying::kind)
-                        .filter(each -> each.id().equals(kind))
-                        .findFirst();
+        Optional<Kind> chosen = practice.sayings().stream()
+                .map(Saying::kind)
+                .filter(each -> each.id().equals(kind))
+                .findFirst();
         if (chosen.isEmpty()) {
             form.complain(field, "Choose what to say.");
         } else if (chosen.get().hasAmount()) {
@@ -70,16 +71,11 @@ final class Calls {
             form.require(field, "Enter an amount, such as 60K.");
             form.read(
                             field,
-                            text ->
-                                    Wanted.read(
-                                            text, chosen.get().part(), practice.setup().currency()))
+                            text -> Wanted.read(
+                                    text, chosen.get().part(), practice.setup().currency()))
                     .filter(wanted -> wanted.low().compareTo(now) <= 0)
-                    .ifPresent(_ ->
-                            form.complain(
-                                    field,
-                                    "You already have "
-                                            + practice.setup().words(now)
-                                            + ". Enter more than that."));
+                    .ifPresent(_ -> form.complain(
+                            field, "You already have " + practice.setup().words(now) + ". Enter more than that."));
         }
         return !form.hasComplaints();
     }
@@ -95,12 +91,10 @@ final class Calls {
 
     private static List<CallView.Day> days(State state) {
         return IntStream.rangeClosed(0, state.deadline())
-                .mapToObj(day ->
-                        new CallView.Day(
-                                State.dayName(day).substring(0, 3)
-                                        + (day == state.deadline() ? ", deadline" : ""),
-                                day < state.day(),
-                                day == state.day()))
+                .mapToObj(day -> new CallView.Day(
+                        State.dayName(day).substring(0, 3) + (day == state.deadline() ? ", deadline" : ""),
+                        day < state.day(),
+                        day == state.day()))
                 .toList();
     }
 
@@ -145,16 +139,9 @@ final class Calls {
         Setup setup = practice.setup();
         List<CallView.Row> others = new ArrayList<>();
         setup.rival()
-                .ifPresent(rival ->
-                        others.add(
-                                new CallView.Row(
-                                        rival.company() + " pays",
-                                        "",
-                                        setup.words(rival.average()),
-                                        false)));
-        setup.current()
-                .ifPresent(pay ->
-                        others.add(new CallView.Row("You make now", "", setup.words(pay), false)));
+                .ifPresent(rival -> others.add(
+                        new CallView.Row(rival.company() + " pays", "", setup.words(rival.average()), false)));
+        setup.current().ifPresent(pay -> others.add(new CallView.Row("You make now", "", setup.words(pay), false)));
         others.add(new CallView.Row("Market data", "", setup.words(practice.reported()), false));
         return others;
     }

@@ -33,9 +33,9 @@ final class Debriefs {
                 yield left.number() + " " + left.unit();
             }
             case SIGNED ->
-                    gain(
-                            practice.setup(),
-                            state.table().total().minus(practice.setup().opening().total()));
+                gain(
+                        practice.setup(),
+                        state.table().total().minus(practice.setup().opening().total()));
             case WALKED -> "Walked away";
             case WITHDRAWN -> "No offer";
         };
@@ -56,12 +56,11 @@ final class Debriefs {
         boolean lost = practice.state().end() == State.End.WITHDRAWN;
         boolean walked = practice.state().end() == State.End.WALKED;
         long gained = walked ? 0 : debrief.gained().cents();
-        int percent =
-                gained <= 0
-                        ? 0
-                        : Math.max(1, (int) (100 * gained / (gained + debrief.missed().cents())));
-        String letter =
-                Forms.address("/counter-offer", new TreeMap<>(TypedOffer.of(setup).values()));
+        int percent = gained <= 0
+                ? 0
+                : Math.max(1, (int) (100 * gained / (gained + debrief.missed().cents())));
+        String letter = Forms.address(
+                "/counter-offer", new TreeMap<>(TypedOffer.of(setup).values()));
         return new ResultView(
                 id,
                 person,
@@ -88,23 +87,18 @@ final class Debriefs {
         return List.of(
                 "You walked away.",
                 setup.alternative()
-                        .map(other ->
-                                other.compareTo(most) >= 0
-                                        ? "They couldn’t have beaten your "
-                                                + setup.words(other)
-                                                + " a year."
-                                        : "They could have beaten your "
-                                                + setup.words(other)
-                                                + " with "
-                                                + setup.words(most)
-                                                + " a year.")
+                        .map(other -> other.compareTo(most) >= 0
+                                ? "They couldn’t have beaten your " + setup.words(other) + " a year."
+                                : "They could have beaten your "
+                                        + setup.words(other)
+                                        + " with "
+                                        + setup.words(most)
+                                        + " a year.")
                         .orElse("They could have paid " + setup.words(most) + " a year."));
     }
 
     private static String share(int percent) {
-        return "You got "
-                + (percent == 0 ? "none" : percent == 100 ? "all" : percent + "%")
-                + " of the possible raise";
+        return "You got " + (percent == 0 ? "none" : percent == 100 ? "all" : percent + "%") + " of the possible raise";
     }
 
     /// The move that cost the most.
@@ -112,13 +106,10 @@ final class Debriefs {
         return debrief.rows().stream()
                 .filter(row -> row.missed().cents() > 0)
                 .max(Comparator.comparing(Hindsight.Row::missed))
-                .map(row ->
-                        new DebriefView.Weakest(
-                                State.dayName(row.day()),
-                                "You said, “" + row.said() + "”",
-                                row.gained().cents() < 0
-                                        ? row.note()
-                                        : "That cost you " + setup.words(row.missed()) + "."));
+                .map(row -> new DebriefView.Weakest(
+                        State.dayName(row.day()),
+                        "You said, “" + row.said() + "”",
+                        row.gained().cents() < 0 ? row.note() : "That cost you " + setup.words(row.missed()) + "."));
     }
 
     private static List<String> headline(Setup setup, Hindsight debrief, boolean lost) {
@@ -138,8 +129,7 @@ final class Debriefs {
     private static List<DebriefView.Row> rows(Negotiation practice) {
         return Stream.concat(
                         Stream.of(Part.values())
-                                .filter(part ->
-                                        room(practice.setup().opening(), practice.most(), part) > 0)
+                                .filter(part -> room(practice.setup().opening(), practice.most(), part) > 0)
                                 .map(part -> row(practice, part)),
                         Stream.concat(Stream.of(average(practice)), perks(practice).stream()))
                 .toList();
@@ -159,18 +149,14 @@ final class Debriefs {
         Terms reached = practice.state().table();
         long gained = room(opening, reached, part);
         long room = room(opening, most, part);
-        String from =
-                opening.get(part).cents() == 0
-                        ? "The first offer had none. "
-                        : "Up from " + setup.words(opening.get(part)) + ". ";
+        String from = opening.get(part).cents() == 0
+                ? "The first offer had none. "
+                : "Up from " + setup.words(opening.get(part)) + ". ";
         return new DebriefView.Row(
                 name(part),
                 gained >= room
                         ? BOXES
-                        : gained <= 0
-                                ? 0
-                                : Math.clamp(
-                                        Math.round((double) BOXES * gained / room), 1, BOXES - 1),
+                        : gained <= 0 ? 0 : Math.clamp(Math.round((double) BOXES * gained / room), 1, BOXES - 1),
                 BOXES,
                 reached.get(part).cents() == 0 ? "None" : setup.words(reached.get(part)),
                 (gained > 0 ? from : "")
@@ -200,9 +186,7 @@ final class Debriefs {
                 (gained < 0 ? "Lost " : "Gained ") + setup.words(new Money(Math.abs(gained))) + ".",
                 Long.signum(gained),
                 // Whoever lost the offer doesn't care what else there was.
-                gained < 0 || row.missed().cents() <= 0
-                        ? ""
-                        : "Missed " + setup.words(row.missed()) + ".");
+                gained < 0 || row.missed().cents() <= 0 ? "" : "Missed " + setup.words(row.missed()) + ".");
     }
 
     private static DebriefView.Row average(Negotiation practice) {
@@ -215,7 +199,9 @@ final class Debriefs {
                 0,
                 setup.words(average),
                 (average.equals(first) ? "" : "Up from " + setup.words(first) + ". ")
-                        + setup.rival().map(rival -> beside(setup, rival, average)).orElse(""));
+                        + setup.rival()
+                                .map(rival -> beside(setup, rival, average))
+                                .orElse(""));
     }
 
     private static String beside(Setup setup, Setup.Rival rival, Money average) {

@@ -23,7 +23,10 @@ enum Guess implements Identified {
     /// Candidates who took the first offer or lost it already know the answer.
     static boolean isWorthAsking(Negotiation practice) {
         return practice.state().end() == State.End.SIGNED
-                && practice.state().table().total().compareTo(practice.setup().opening().total())
+                && practice.state()
+                                .table()
+                                .total()
+                                .compareTo(practice.setup().opening().total())
                         > 0;
     }
 

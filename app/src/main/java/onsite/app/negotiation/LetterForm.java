@@ -18,21 +18,20 @@ import onsite.career.typed.Typed;
 
 /// Reads what a counteroffer asks for, on top of the [TypedOffer].
 final class LetterForm {
-    static final List<String> FIELDS =
-            List.of(
-                    "to",
-                    "from",
-                    "want-base",
-                    "want-stock",
-                    "want-sign-on",
-                    "first-year",
-                    "stock-years",
-                    "want-remote",
-                    "want-relocation",
-                    "want-vacation",
-                    "want-education",
-                    "strength",
-                    "walk");
+    static final List<String> FIELDS = List.of(
+            "to",
+            "from",
+            "want-base",
+            "want-stock",
+            "want-sign-on",
+            "first-year",
+            "stock-years",
+            "want-remote",
+            "want-relocation",
+            "want-vacation",
+            "want-education",
+            "strength",
+            "walk");
 
     private static final BigDecimal ALL = BigDecimal.valueOf(100);
 
@@ -53,41 +52,28 @@ final class LetterForm {
         Terms wanted = offered;
         Terms top = offered;
         for (Part part : Part.values()) {
-            Optional<Wanted> ask =
-                    form.read(
-                            "want-" + part.id(),
-                            text ->
-                                    Wanted.read(text, Optional.of(part), form.currency())
-                                            .then(each -> sensible(each, part, offered)));
+            Optional<Wanted> ask = form.read(
+                    "want-" + part.id(),
+                    text -> Wanted.read(text, Optional.of(part), form.currency())
+                            .then(each -> sensible(each, part, offered)));
             if (ask.isPresent()) {
                 wanted = wanted.with(part, ask.get().low());
                 top = top.with(part, ask.get().top());
             }
         }
-        var note =
-                new CounterOffer.Note(
-                        form.value("to"),
-                        form.value("from"),
-                        form.value("strength"),
-                        perks(),
-                        form.has("walk"));
+        var note = new CounterOffer.Note(
+                form.value("to"), form.value("from"), form.value("strength"), perks(), form.has("walk"));
         CounterOffer.Details details = details(fixedBonus.orElse(Money.ZERO));
         setup.ifPresent(this::checkCurrentPay);
         if (!form.hasComplaints() && top.equals(offered) && note.perks().isEmpty()) {
-            form.complain(
-                    "want-base", "Ask for more than they offered in at least one of these fields.");
+            form.complain("want-base", "Ask for more than they offered in at least one of these fields.");
         }
         if (form.hasComplaints() || setup.isEmpty()) {
             return Optional.empty();
         }
         BigDecimal percent = fixedBonus.isPresent() ? BigDecimal.ZERO : offered.bonusPercent();
-        return Optional.of(
-                new CounterOffer(
-                        setup.get().withBonus(percent),
-                        wanted.withBonus(percent),
-                        top.withBonus(percent),
-                        details,
-                        note));
+        return Optional.of(new CounterOffer(
+                setup.get().withBonus(percent), wanted.withBonus(percent), top.withBonus(percent), details, note));
     }
 
     private Reading<Wanted> sensible(Wanted ask, Part part, Terms offered) {
@@ -95,9 +81,7 @@ final class LetterForm {
         if (ask.low().compareTo(offered.get(part)) < 0) {
             return Reading.refuse("Ask for at least what they offered.");
         }
-        if (part == Part.BASE
-                && base.cents() > 0
-                && ask.top().compareTo(base.percent(BASE_MAX)) > 0) {
+        if (part == Part.BASE && base.cents() > 0 && ask.top().compareTo(base.percent(BASE_MAX)) > 0) {
             Money advised = base.plus(Raise.limit(base, Money.ZERO).base());
             return Reading.ask(
                     "%s is far above their %s. For that much, ask about a higher level instead. Use %s%% more?"
@@ -113,25 +97,19 @@ final class LetterForm {
         if (setup.current().filter(pay -> pay.compareTo(offer) <= 0).isPresent()) {
             form.complain(
                     "current",
-                    "Their offer averages "
-                            + setup.words(offer)
-                            + " a year, so this won’t help you. Leave it empty.");
+                    "Their offer averages " + setup.words(offer) + " a year, so this won’t help you. Leave it empty.");
         }
     }
 
     private CounterOffer.Details details(Money fixedBonus) {
         int years = form.read("stock-years", text -> Typed.count(text, 1, 10)).orElse(Terms.YEARS);
-        BigDecimal firstYear =
-                form.read(
-                                "first-year",
-                                text ->
-                                        Typed.percent(text)
-                                                .then(percent ->
-                                                        percent.compareTo(ALL) <= 0
-                                                                ? Reading.of(percent)
-                                                                : Reading.<BigDecimal>refuse(
-                                                                        "No more than 100% can vest.")))
-                        .orElse(ALL.divide(BigDecimal.valueOf(years), 10, RoundingMode.HALF_UP));
+        BigDecimal firstYear = form.read(
+                        "first-year",
+                        text -> Typed.percent(text)
+                                .then(percent -> percent.compareTo(ALL) <= 0
+                                        ? Reading.of(percent)
+                                        : Reading.<BigDecimal>refuse("No more than 100% can vest.")))
+                .orElse(ALL.divide(BigDecimal.valueOf(years), 10, RoundingMode.HALF_UP));
         return new CounterOffer.Details(years, firstYear, fixedBonus);
     }
 
@@ -139,26 +117,17 @@ final class LetterForm {
         List<String> perks = new ArrayList<>();
         form.read("want-remote", text -> Typed.count(text, 0, 5))
                 .filter(days -> days > 0)
-                .ifPresent(days ->
-                        perks.add(
-                                "Remote work: "
-                                        + (days == 5
-                                                ? "full time"
-                                                : Words.count(days, "day", "days") + " a week")));
+                .ifPresent(days -> perks.add(
+                        "Remote work: " + (days == 5 ? "full time" : Words.count(days, "day", "days") + " a week")));
         form.amount("want-relocation", Typed::largeSum)
                 .filter(money -> money.cents() > 0)
                 .ifPresent(money -> perks.add("Relocation: " + exact(money)));
         form.read("want-vacation", text -> Typed.count(text, 0, 30))
                 .filter(days -> days > 0)
-                .ifPresent(days ->
-                        perks.add(
-                                "Vacation: "
-                                        + Words.count(days, "more day", "more days")
-                                        + " a year"));
+                .ifPresent(days -> perks.add("Vacation: " + Words.count(days, "more day", "more days") + " a year"));
         form.amount("want-education", Typed::yearly)
                 .filter(money -> money.cents() > 0)
-                .ifPresent(
-                        money -> perks.add("Courses and conferences: " + exact(money) + " a year"));
+                .ifPresent(money -> perks.add("Courses and conferences: " + exact(money) + " a year"));
         return perks;
     }
 

@@ -33,15 +33,13 @@ public final class LetterPages implements Routes {
         String before = text(context, "draft");
         String edited = text(context, "text");
         String draft = offer.map(each -> each.text().strip()).orElse(before);
-        Optional<String> merged =
-                edited.isEmpty() ? Optional.of(draft) : Redraft.merge(before, edited, draft);
-        var view =
-                new LetterView(
-                        form,
-                        merged.orElse(edited),
-                        draft,
-                        merged.isEmpty(),
-                        offer.map(CounterOffer::warnings).orElse(List.of()));
+        Optional<String> merged = edited.isEmpty() ? Optional.of(draft) : Redraft.merge(before, edited, draft);
+        var view = new LetterView(
+                form,
+                merged.orElse(edited),
+                draft,
+                merged.isEmpty(),
+                offer.map(CounterOffer::warnings).orElse(List.of()));
         house.show(context, "negotiation/letter", "Counteroffer", Chrome.Section.JOBS, view);
     }
 

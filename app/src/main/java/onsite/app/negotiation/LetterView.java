@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 /// @param differs whether the text lacks the latest changes, because the candidate edited those
 ///   words
 /// @param warnings about asking for too much
-public record LetterView(
-        TypedOffer form, String text, String draft, boolean differs, List<String> warnings) {
+public record LetterView(TypedOffer form, String text, String draft, boolean differs, List<String> warnings) {
     public int lines() {
         return (int) text.lines().count() + 3;
     }

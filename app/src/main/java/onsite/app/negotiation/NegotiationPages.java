@@ -53,8 +53,7 @@ public final class NegotiationPages implements Routes {
         }
 
         Optional<Guess> guess() {
-            return Identified.of(
-                    Guess.class, row.said().getLast().fields().getOrDefault(GUESS, ""));
+            return Identified.of(Guess.class, row.said().getLast().fields().getOrDefault(GUESS, ""));
         }
 
         boolean needsGuess() {
@@ -65,9 +64,7 @@ public final class NegotiationPages implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get(
-                "/negotiation",
-                context ->
-                        start(house.visit(context), context, TypedOffer.sent(context, List.of())));
+                "/negotiation", context -> start(house.visit(context), context, TypedOffer.sent(context, List.of())));
         routes.post("/negotiation", this::begin);
         routes.post("/negotiation/example", this::beginExample);
         routes.get("/negotiation/{id}", this::show);
@@ -78,37 +75,33 @@ public final class NegotiationPages implements Routes {
     }
 
     private void start(Visit visit, Context context, TypedOffer own) {
-        List<Stored> past =
-                log(visit).latest(PAST).stream().flatMap(row -> restored(row).stream()).toList();
-        List<StartView.Call> calls =
-                Stream.of(PracticeOffer.values())
-                        .map(each -> new StartView.Call(each.id(), each.setup(0)))
-                        .toList();
+        List<Stored> past = log(visit).latest(PAST).stream()
+                .flatMap(row -> restored(row).stream())
+                .toList();
+        List<StartView.Call> calls = Stream.of(PracticeOffer.values())
+                .map(each -> new StartView.Call(each.id(), each.setup(0)))
+                .toList();
         // The one that was practiced least recently comes next.
         List<Recruiter> met =
                 past.stream().map(each -> each.practice().setup().recruiter()).toList();
-        StartView.Call next =
-                calls.stream()
-                        .filter(call -> !met.contains(call.setup().recruiter()))
-                        .findFirst()
-                        .orElse(calls.getFirst());
+        StartView.Call next = calls.stream()
+                .filter(call -> !met.contains(call.setup().recruiter()))
+                .findFirst()
+                .orElse(calls.getFirst());
         Optional<Stored> open =
                 past.stream().filter(each -> each.practice().state().isOpen()).findFirst();
-        var view =
-                new StartView(
-                        open.map(this::past),
-                        next,
-                        calls.stream()
-                                .filter(call -> open.isPresent() || !call.equals(next))
-                                .toList(),
-                        own,
-                        own.values().isEmpty()
-                                ? Optional.empty()
-                                : own.setup(0).map(setup -> new StartView.Call("", setup)),
-                        List.of(Recruiter.values()),
-                        past.stream().map(this::past).toList(),
-                        Outcomes.ALL,
-                        Outcomes.ASSUMPTIONS);
+        var view = new StartView(
+                open.map(this::past),
+                next,
+                calls.stream()
+                        .filter(call -> open.isPresent() || !call.equals(next))
+                        .toList(),
+                own,
+                own.values().isEmpty() ? Optional.empty() : own.setup(0).map(setup -> new StartView.Call("", setup)),
+                List.of(Recruiter.values()),
+                past.stream().map(this::past).toList(),
+                Outcomes.ALL,
+                Outcomes.ASSUMPTIONS);
         house.show(context, "negotiation/start", "Negotiation", Chrome.Section.MOCK, view);
     }
 
@@ -135,13 +128,8 @@ public final class NegotiationPages implements Routes {
 
     private void beginExample(Context context) {
         Visit visit = house.visit(context);
-        PracticeOffer example =
-                Identified.of(PracticeOffer.class, Forms.text(context, "example", 20))
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        422,
-                                        "No such offer",
-                                        "The Negotiation page lists all offers."));
+        PracticeOffer example = Identified.of(PracticeOffer.class, Forms.text(context, "example", 20))
+                .orElseThrow(() -> new Refusal(422, "No such offer", "The Negotiation page lists all offers."));
         begin(visit, context, TypedOffer.of(example.setup(0)));
     }
 
@@ -175,10 +163,8 @@ public final class NegotiationPages implements Routes {
 
     /// @param kind of what was said, if something was wrong with it
     private void call(Context context, Stored stored, String kind, Form sent) {
-        CallView view =
-                Calls.view(stored.id(), stored.row().said().size(), stored.practice(), kind, sent);
-        house.show(
-                context, "negotiation/call", view.company() + " offer", Chrome.Section.MOCK, view);
+        CallView view = Calls.view(stored.id(), stored.row().said().size(), stored.practice(), kind, sent);
+        house.show(context, "negotiation/call", view.company() + " offer", Chrome.Section.MOCK, view);
     }
 
     private void say(Context context) {
@@ -243,8 +229,7 @@ public final class NegotiationPages implements Routes {
         return SubmissionId.of(context.pathParam("id"))
                 .flatMap(log(visit)::find)
                 .flatMap(NegotiationPages::restored)
-                .orElseThrow(
-                        () -> new Refusal(404, "No such practice", "This practice doesn't exist."));
+                .orElseThrow(() -> new Refusal(404, "No such practice", "This practice doesn't exist."));
     }
 
     /// Empty if the row is damaged.
@@ -254,11 +239,7 @@ public final class NegotiationPages implements Routes {
         return seed.matches("\\d{1,9}")
                 ? TypedOffer.stored(first)
                         .setup(Long.parseLong(seed))
-                        .map(setup ->
-                                new Stored(
-                                        row,
-                                        Negotiation.replay(
-                                                setup, moves(row.said(), setup.currency()))))
+                        .map(setup -> new Stored(row, Negotiation.replay(setup, moves(row.said(), setup.currency()))))
                 : Optional.empty();
     }
 
@@ -266,10 +247,9 @@ public final class NegotiationPages implements Routes {
         return said.stream()
                 .skip(1)
                 .map(Said::fields)
-                .flatMap(each ->
-                        Identified.of(Move.Kind.class, each.getOrDefault(SAY, ""))
-                                .map(kind -> move(kind, each.getOrDefault(AMOUNT, ""), currency))
-                                .stream())
+                .flatMap(each -> Identified.of(Move.Kind.class, each.getOrDefault(SAY, ""))
+                        .map(kind -> move(kind, each.getOrDefault(AMOUNT, ""), currency))
+                        .stream())
                 .toList();
     }
 

@@ -20,6 +20,5 @@ public record ResultView(
     /// @param gained such as `Gained $20K.` or `Lost $20K.`
     /// @param gain the sign of what was gained
     /// @param missed such as `Missed $20K.`; empty if there was no more to get
-    public record Said(
-            String day, String said, String note, String gained, int gain, String missed) {}
+    public record Said(String day, String said, String note, String gained, int gain, String missed) {}
 }

@@ -29,11 +29,7 @@ public record StartView(
         /// The other offer and the current pay; may be empty.
         public String rival() {
             return setup.rival()
-                            .map(rival ->
-                                    rival.company()
-                                            + " offered you "
-                                            + setup.words(rival.average())
-                                            + " a year.")
+                            .map(rival -> rival.company() + " offered you " + setup.words(rival.average()) + " a year.")
                             .orElse("")
                     + setup.current()
                             .map(pay -> " You make " + setup.words(pay) + " a year now.")

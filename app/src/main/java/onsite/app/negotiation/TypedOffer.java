@@ -29,21 +29,19 @@ import onsite.exercise.Identified;
 /// pages may link to the form with some of them filled in.
 public final class TypedOffer extends Form {
     private static final Currency DOLLARS = Currency.getInstance("USD");
-    private static final List<String> CURRENCIES =
-            List.of("USD", "EUR", "GBP", "CAD", "AUD", "CHF", "INR", "SGD");
+    private static final List<String> CURRENCIES = List.of("USD", "EUR", "GBP", "CAD", "AUD", "CHF", "INR", "SGD");
 
-    private static final List<String> FIELDS =
-            List.of(
-                    "company",
-                    "recruiter",
-                    "currency",
-                    "base",
-                    "bonus",
-                    "stock",
-                    "sign-on",
-                    "rival",
-                    "rival-average",
-                    "current");
+    private static final List<String> FIELDS = List.of(
+            "company",
+            "recruiter",
+            "currency",
+            "base",
+            "bonus",
+            "stock",
+            "sign-on",
+            "rival",
+            "rival-average",
+            "current");
 
     private static final int CHARACTERS_MAX = 200;
     private static final BigDecimal AMOUNT_MAX = BigDecimal.TEN.pow(9);
@@ -79,11 +77,10 @@ public final class TypedOffer extends Form {
         fields.put("bonus", opening.bonusPercent().toPlainString() + "%");
         fields.put("stock", plain(opening.stock()));
         fields.put("sign-on", plain(opening.signOn()));
-        setup.rival()
-                .ifPresent(rival -> {
-                    fields.put("rival", rival.company());
-                    fields.put("rival-average", plain(rival.average()));
-                });
+        setup.rival().ifPresent(rival -> {
+            fields.put("rival", rival.company());
+            fields.put("rival-average", plain(rival.average()));
+        });
         setup.current().ifPresent(pay -> fields.put("current", plain(pay)));
         return new TypedOffer(fields, false);
     }
@@ -100,25 +97,16 @@ public final class TypedOffer extends Form {
             read("currency", Typed::currency);
         }
         Money base = amount("base", Typed::salary).orElse(Money.ZERO);
-        var terms =
-                new Terms(
-                        base,
-                        bonusPercent(base),
-                        amount("stock", Typed::largeSum).orElse(Money.ZERO),
-                        amount("sign-on", Typed::largeSum).orElse(Money.ZERO));
+        var terms = new Terms(
+                base,
+                bonusPercent(base),
+                amount("stock", Typed::largeSum).orElse(Money.ZERO),
+                amount("sign-on", Typed::largeSum).orElse(Money.ZERO));
         Optional<Rival> rival = rival();
         Optional<Money> current = amount("current", Typed::salary);
         return hasComplaints()
                 ? Optional.empty()
-                : Optional.of(
-                        new Setup(
-                                value("company"),
-                                recruiter(),
-                                currency(),
-                                terms,
-                                rival,
-                                current,
-                                seed));
+                : Optional.of(new Setup(value("company"), recruiter(), currency(), terms, rival, current, seed));
     }
 
     public Recruiter recruiter() {
@@ -137,10 +125,7 @@ public final class TypedOffer extends Form {
         return Typed.currency(value("currency"))
                 .found()
                 .filter(chosen -> !chosen.equals(DOLLARS))
-                .or(() ->
-                        Typed.yearly(value("base"), Optional.empty())
-                                .found()
-                                .flatMap(Amount::currency))
+                .or(() -> Typed.yearly(value("base"), Optional.empty()).found().flatMap(Amount::currency))
                 .orElse(DOLLARS);
     }
 
@@ -150,17 +135,15 @@ public final class TypedOffer extends Form {
         }
         require("rival", "Enter the name of the other company.");
         require("rival-average", "Enter what the other company pays a year.");
-        return amount("rival-average", Typed::salary)
-                .map(average -> new Rival(value("rival"), average));
+        return amount("rival-average", Typed::salary).map(average -> new Rival(value("rival"), average));
     }
 
     private Optional<Bonus> bonus() {
         return read(
                 "bonus",
-                text ->
-                        orOld(
-                                Typed.bonus(text, Optional.of(currency())),
-                                OldNumbers.number(text).map(Bonus.Percent::new)));
+                text -> orOld(
+                        Typed.bonus(text, Optional.of(currency())),
+                        OldNumbers.number(text).map(Bonus.Percent::new)));
     }
 
     /// Empty if the bonus is a percentage.
@@ -176,10 +159,7 @@ public final class TypedOffer extends Form {
         }
         return fixedBonus()
                 .filter(_ -> base.cents() > 0)
-                .map(fixed ->
-                        fixed.amount()
-                                .movePointRight(2)
-                                .divide(base.amount(), 2, RoundingMode.HALF_UP))
+                .map(fixed -> fixed.amount().movePointRight(2).divide(base.amount(), 2, RoundingMode.HALF_UP))
                 .orElse(BigDecimal.ZERO);
     }
 
@@ -187,10 +167,9 @@ public final class TypedOffer extends Form {
     Optional<Money> amount(String field, Reader reader) {
         return read(
                 field,
-                text ->
-                        orOld(
-                                money(reader.apply(text, Optional.of(currency())), currency()),
-                                OldNumbers.money(text).map(Money::of)));
+                text -> orOld(
+                        money(reader.apply(text, Optional.of(currency())), currency()),
+                        OldNumbers.money(text).map(Money::of)));
     }
 
     private <T> Reading<T> orOld(Reading<T> reading, Optional<T> old) {
@@ -200,9 +179,8 @@ public final class TypedOffer extends Form {
     /// Up to a billion, in the offer's currency.
     static Reading<Money> money(Reading<Amount> reading, Currency currency) {
         return reading.then(amount -> amount.in(currency))
-                .then(number ->
-                        number.compareTo(AMOUNT_MAX) <= 0
-                                ? Reading.of(Money.of(number))
-                                : Reading.refuse("That’s over a billion. Check the zeros."));
+                .then(number -> number.compareTo(AMOUNT_MAX) <= 0
+                        ? Reading.of(Money.of(number))
+                        : Reading.refuse("That’s over a billion. Check the zeros."));
     }
 }

@@ -15,24 +15,18 @@ import onsite.career.typed.Typed;
 record Wanted(Money low, Money top) {
     /// @param part empty for a whole year's pay
     static Reading<Wanted> read(String text, Optional<Part> part, Currency currency) {
-        TypedOffer.Reader reader =
-                part.orElse(Part.BASE) == Part.BASE ? Typed::salary : Typed::largeSum;
+        TypedOffer.Reader reader = part.orElse(Part.BASE) == Part.BASE ? Typed::salary : Typed::largeSum;
         List<String> ends = part.isPresent() ? Typed.ends(text) : List.of(text);
-        Reading<Money> low =
-                TypedOffer.money(reader.apply(ends.getFirst(), Optional.of(currency)), currency);
+        Reading<Money> low = TypedOffer.money(reader.apply(ends.getFirst(), Optional.of(currency)), currency);
         if (ends.size() == 1) {
             return low.map(amount -> new Wanted(amount, amount));
         }
-        Reading<Money> top =
-                TypedOffer.money(reader.apply(ends.getLast(), Optional.of(currency)), currency);
+        Reading<Money> top = TypedOffer.money(reader.apply(ends.getLast(), Optional.of(currency)), currency);
         return within(low, "", "–" + ends.getLast())
-                .then(from ->
-                        within(top, ends.getFirst() + "–", "")
-                                .then(to ->
-                                        from.compareTo(to) <= 0
-                                                ? Reading.of(new Wanted(from, to))
-                                                : Reading.refuse(
-                                                        "Start the range with the lower amount.")));
+                .then(from -> within(top, ends.getFirst() + "–", "")
+                        .then(to -> from.compareTo(to) <= 0
+                                ? Reading.of(new Wanted(from, to))
+                                : Reading.refuse("Start the range with the lower amount.")));
     }
 
     /// An answer about one end keeps the other.

@@ -17,8 +17,7 @@ import onsite.app.drawing.LayeredDrawing.Spacing;
 /// The types of a design, with a line from each one to those that it implements or has as fields.
 ///
 /// @param words the same for people who don't see it
-public record ClassDiagram(
-        String width, String height, List<Type> types, List<Line> lines, String words) {
+public record ClassDiagram(String width, String height, List<Type> types, List<Line> lines, String words) {
     private static final double HEIGHT = 46;
     private static final double LETTER = 8.7;
     private static final double SMALL_LETTER = 6.5;
@@ -31,14 +30,7 @@ public record ClassDiagram(
 
     /// @param tone the class that its look depends on: `given`, `new`, `changed`, or empty
     /// @param note such as `uses Garage`; may be empty
-    public record Type(
-            String name,
-            String tone,
-            String note,
-            String x,
-            String y,
-            String width,
-            String height) {}
+    public record Type(String name, String tone, String note, String x, String y, String width, String height) {}
 
     /// @param is whether it leads to a supertype
     public record Line(String path, boolean is) {}
@@ -56,41 +48,34 @@ public record ClassDiagram(
     /// @param given files of the interviewer
     /// @param files the candidate's
     /// @param before what both were at the previous stage; empty at the first
-    static ClassDiagram of(
-            Map<String, String> given, Map<String, String> files, Map<String, String> before) {
+    static ClassDiagram of(Map<String, String> given, Map<String, String> files, Map<String, String> before) {
         var sources = new TreeMap<String, Declared>();
         SequencedMap<String, Note> notes = new LinkedHashMap<>();
-        given.forEach((file, text) ->
-                Declared.in(file, text, given)
-                        .forEach((name, source) -> {
-                            sources.put(name, source);
-                            boolean same = before.isEmpty() || text.equals(before.get(file));
-                            notes.put(
-                                    name, same ? Note.of("given") : Note.of(change(before, file)));
-                        }));
-        List<String> moved =
-                notes.entrySet().stream()
-                        .filter(note -> note.getValue().tone().equals("changed"))
-                        .map(Map.Entry::getKey)
-                        .toList();
-        files.forEach((file, text) ->
-                Declared.in(file, text, files)
-                        .forEach((name, source) -> {
-                            sources.putIfAbsent(name, source);
-                            notes.putIfAbsent(name, note(before, file, text, source, moved));
-                        }));
+        given.forEach((file, text) -> Declared.in(file, text, given).forEach((name, source) -> {
+            sources.put(name, source);
+            boolean same = before.isEmpty() || text.equals(before.get(file));
+            notes.put(name, same ? Note.of("given") : Note.of(change(before, file)));
+        }));
+        List<String> moved = notes.entrySet().stream()
+                .filter(note -> note.getValue().tone().equals("changed"))
+                .map(Map.Entry::getKey)
+                .toList();
+        files.forEach((file, text) -> Declared.in(file, text, files).forEach((name, source) -> {
+            sources.putIfAbsent(name, source);
+            notes.putIfAbsent(name, note(before, file, text, source, moved));
+        }));
         while (sources.size() > TYPES_MAX) {
             sources.remove(sources.lastKey());
         }
-        List<Relation> relations = relations(sources).stream().limit(RELATIONS_MAX).toList();
-        LayeredDrawing drawing =
-                LayeredDrawing.of(
-                        sources.keySet().stream()
-                                .map(name -> new Node(name, width(name, notes), HEIGHT))
-                                .toList(),
-                        relations.stream().map(each -> new Edge(each.from, each.to)).toList(),
-                        Direction.DOWN,
-                        new Spacing(28, 18, 10));
+        List<Relation> relations =
+                relations(sources).stream().limit(RELATIONS_MAX).toList();
+        LayeredDrawing drawing = LayeredDrawing.of(
+                sources.keySet().stream()
+                        .map(name -> new Node(name, width(name, notes), HEIGHT))
+                        .toList(),
+                relations.stream().map(each -> new Edge(each.from, each.to)).toList(),
+                Direction.DOWN,
+                new Spacing(28, 18, 10));
         var lines = new ArrayList<Line>();
         for (int i = 0; i < relations.size(); i++) {
             lines.add(new Line(drawing.lines().get(i).path(), relations.get(i).is));
@@ -129,11 +114,7 @@ public record ClassDiagram(
 
     /// @param moved types that the interviewer changed
     private static Note note(
-            Map<String, String> before,
-            String file,
-            String text,
-            Declared source,
-            List<String> moved) {
+            Map<String, String> before, String file, String text, Declared source, List<String> moved) {
         if (before.isEmpty()) {
             return Note.NONE;
         }
@@ -149,13 +130,12 @@ public record ClassDiagram(
 
     private static List<Relation> relations(SequencedMap<String, Declared> types) {
         var relations = new ArrayList<Relation>();
-        types.forEach((from, type) ->
-                types.forEach((to, other) -> {
-                    boolean is = type.is(to, other);
-                    if (!to.equals(from) && (is || type.parts().contains(to))) {
-                        relations.add(new Relation(from, to, is));
-                    }
-                }));
+        types.forEach((from, type) -> types.forEach((to, other) -> {
+            boolean is = type.is(to, other);
+            if (!to.equals(from) && (is || type.parts().contains(to))) {
+                relations.add(new Relation(from, to, is));
+            }
+        }));
         return relations;
     }
 }

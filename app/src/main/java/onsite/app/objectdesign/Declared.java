@@ -19,40 +19,30 @@ import onsite.exercise.Language;
 /// @param methods the names of those that a Go type has
 /// @param required the names of those that a Go interface asks for
 record Declared(
-        String source,
-        List<String> supertypes,
-        List<String> parts,
-        List<String> methods,
-        List<String> required) {
+        String source, List<String> supertypes, List<String> parts, List<String> methods, List<String> required) {
     private static final Pattern WORD = Pattern.compile("\\w+");
 
     private static final Pattern JAVA_TEXT =
             Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*|\"(?:[^\"\\\\\n]|\\\\.)*\"|@\\w+");
     private static final Pattern JAVA_TYPE =
             Pattern.compile("(?m)^(?:\\w+(?:-\\w+)? )*(?:class|interface|record|enum) (\\w+)");
-    private static final Pattern SUPERTYPES =
-            Pattern.compile("\\b(?:implements|extends)\\b([^{]*)");
+    private static final Pattern SUPERTYPES = Pattern.compile("\\b(?:implements|extends)\\b([^{]*)");
     private static final Pattern COMPONENTS = Pattern.compile("\\brecord \\w+[^(]*\\(([^{]*)\\)");
     private static final Pattern INNERMOST = Pattern.compile("\\{[^{}]*}");
 
     private static final Pattern PYTHON_TEXT =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|'''.*?'''|#[^\n]*|\"[^\"\n]*\"|'[^'\n]*'");
-    private static final Pattern PYTHON_TYPE =
-            Pattern.compile("(?m)^class (\\w+)(?:\\(([^)]*)\\))?[^\n]*");
+    private static final Pattern PYTHON_TYPE = Pattern.compile("(?m)^class (\\w+)(?:\\(([^)]*)\\))?[^\n]*");
     private static final Pattern UNINDENTED = Pattern.compile("(?m)^\\S");
     private static final Pattern INDENT = Pattern.compile("(?m)^[ \\t]+(?=\\S)");
     private static final Pattern ATTRIBUTE =
             Pattern.compile("(?m)^[ \\t]+self\\.\\w+ *+(?::([^=\n]*))?(?:=(?!=)(.*))?$");
     private static final Pattern CALLED = Pattern.compile("\\b(\\w+)\\(");
 
-    private static final Pattern GO_TEXT =
-            Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*|`[^`]*`|\"[^\"\n]*\"");
-    private static final Pattern GO_TYPE =
-            Pattern.compile("(?m)^type (\\w+)([^{\n]*)(?:\\{([^\n]*}|(?s:.*?)\n}))?");
-    private static final Pattern GO_METHOD =
-            Pattern.compile("(?m)^func \\((?:\\w+ )?\\*?(\\w+)[^)\n]*\\) (\\w+).*");
-    private static final Pattern GO_FIELD_NAMES =
-            Pattern.compile("(?m)^\\s*\\w[\\w, ]*?(?<!,)[ \\t]+(?=\\S)");
+    private static final Pattern GO_TEXT = Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*|`[^`]*`|\"[^\"\n]*\"");
+    private static final Pattern GO_TYPE = Pattern.compile("(?m)^type (\\w+)([^{\n]*)(?:\\{([^\n]*}|(?s:.*?)\n}))?");
+    private static final Pattern GO_METHOD = Pattern.compile("(?m)^func \\((?:\\w+ )?\\*?(\\w+)[^)\n]*\\) (\\w+).*");
+    private static final Pattern GO_FIELD_NAMES = Pattern.compile("(?m)^\\s*\\w[\\w, ]*?(?<!,)[ \\t]+(?=\\S)");
 
     private Declared(String source, Stream<String> supertypes, Stream<String> parts) {
         this(source, words(supertypes), words(parts), List.of(), List.of());
@@ -66,16 +56,15 @@ record Declared(
             case JAVA -> java(JAVA_TEXT.matcher(text).replaceAll(""));
             case PYTHON -> python(PYTHON_TEXT.matcher(text).replaceAll(""));
             case GO ->
-                    go(
-                            GO_TEXT.matcher(text).replaceAll(""),
-                            GO_TEXT.matcher(String.join("\n", all.values())).replaceAll(""));
+                go(
+                        GO_TEXT.matcher(text).replaceAll(""),
+                        GO_TEXT.matcher(String.join("\n", all.values())).replaceAll(""));
         };
     }
 
     /// Whether it extends or implements another type. In Go, it's enough to have its methods.
     boolean is(String name, Declared other) {
-        return supertypes.contains(name)
-                || (!other.required.isEmpty() && methods.containsAll(other.required));
+        return supertypes.contains(name) || (!other.required.isEmpty() && methods.containsAll(other.required));
     }
 
     boolean mentions(String name) {
@@ -119,15 +108,10 @@ record Declared(
         SequencedMap<String, Declared> types = new LinkedHashMap<>();
         for (MatchResult found : PYTHON_TYPE.matcher(code).results().toList()) {
             var next = UNINDENTED.matcher(code);
-            String body =
-                    code.substring(
-                            found.end(), next.find(found.end()) ? next.start() : code.length());
+            String body = code.substring(found.end(), next.find(found.end()) ? next.start() : code.length());
             types.put(
                     found.group(1),
-                    new Declared(
-                            found.group() + body,
-                            Stream.ofNullable(found.group(2)),
-                            attributes(body)));
+                    new Declared(found.group() + body, Stream.ofNullable(found.group(2)), attributes(body)));
         }
         return types;
     }
@@ -135,12 +119,13 @@ record Declared(
     /// The type of an attribute is its annotation, a class that's called to make it, or the
     /// annotation of the parameter that it's set to.
     private static Stream<String> attributes(String body) {
-        String indent =
-                INDENT.matcher(body).results().findFirst().map(MatchResult::group).orElse("");
-        var types =
-                new ArrayList<>(
-                        matches(Pattern.compile("(?m)^" + indent + "\\w+ *:([^=\n]*)"), body)
-                                .toList());
+        String indent = INDENT.matcher(body)
+                .results()
+                .findFirst()
+                .map(MatchResult::group)
+                .orElse("");
+        var types = new ArrayList<>(matches(Pattern.compile("(?m)^" + indent + "\\w+ *:([^=\n]*)"), body)
+                .toList());
         for (MatchResult attribute : ATTRIBUTE.matcher(body).results().toList()) {
             String value = attribute.group(2) == null ? "" : attribute.group(2).strip();
             if (attribute.group(1) != null) {
@@ -160,21 +145,22 @@ record Declared(
         List<MatchResult> functions = GO_METHOD.matcher(all).results().toList();
         SequencedMap<String, Declared> types = new LinkedHashMap<>();
         for (MatchResult found : GO_TYPE.matcher(code).results().toList()) {
-            List<MatchResult> methods =
-                    functions.stream().filter(it -> it.group(1).equals(found.group(1))).toList();
+            List<MatchResult> methods = functions.stream()
+                    .filter(it -> it.group(1).equals(found.group(1)))
+                    .toList();
             String body = found.group(3) == null ? "" : found.group(3);
             boolean asks = found.group(2).strip().endsWith("interface");
             types.put(
                     found.group(1),
                     new Declared(
-                            found.group() + methods.stream().map(MatchResult::group).toList(),
+                            found.group()
+                                    + methods.stream().map(MatchResult::group).toList(),
                             List.of(),
                             asks
                                     ? List.of()
-                                    : words(
-                                            Stream.of(
-                                                    found.group(2),
-                                                    GO_FIELD_NAMES.matcher(body).replaceAll(" "))),
+                                    : words(Stream.of(
+                                            found.group(2),
+                                            GO_FIELD_NAMES.matcher(body).replaceAll(" "))),
                             methods.stream().map(it -> it.group(2)).toList(),
                             asks
                                     ? matches(CALLED, body)

@@ -49,20 +49,13 @@ final class DesignPages implements Routes {
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, this::show);
         routes.get(PATH + "/submissions/{id}", this::submitted);
-        routes.post(
-                PATH + "/clarifications/{index}",
-                context -> reveal(house.visit(context), context, Help.ASKED));
-        routes.post(
-                PATH + "/hints/{index}",
-                context -> reveal(house.visit(context), context, Help.HINT));
-        routes.post(
-                PATH + "/solution",
-                context -> reveal(house.visit(context), context, Help.EDITORIAL));
+        routes.post(PATH + "/clarifications/{index}", context -> reveal(house.visit(context), context, Help.ASKED));
+        routes.post(PATH + "/hints/{index}", context -> reveal(house.visit(context), context, Help.HINT));
+        routes.post(PATH + "/solution", context -> reveal(house.visit(context), context, Help.EDITORIAL));
     }
 
     private ObjectDesign design(Visit visit, Context context) {
-        Exercise exercise =
-                visit.practice().exercises().named(Exercises.OBJECT, context.pathParam("slug"));
+        Exercise exercise = visit.practice().exercises().named(Exercises.OBJECT, context.pathParam("slug"));
         return Optional.ofNullable(designs.get().get(exercise.id().slug())).orElseThrow();
     }
 
@@ -80,15 +73,16 @@ final class DesignPages implements Routes {
         ObjectDesign design = design(visit, context);
         Attempt attempt = attempt(visit, design);
         Task task = task(context, design, attempt);
-        Optional<StoredSubmission> last =
-                attempt.lastRun(task.number()).or(() -> attempt.passed(task.number() - 1));
+        Optional<StoredSubmission> last = attempt.lastRun(task.number()).or(() -> attempt.passed(task.number() - 1));
         EditorPage.show(
                 house,
                 visit,
                 context,
                 editor(
                         visit,
-                        EditorPage.language(visit, context, last).flatMap(task::in).orElse(task),
+                        EditorPage.language(visit, context, last)
+                                .flatMap(task::in)
+                                .orElse(task),
                         attempt));
     }
 
@@ -99,12 +93,12 @@ final class DesignPages implements Routes {
         DesignView view = view(task, attempt, code);
         Function<String, Html> part = name -> house.templates().part("objectdesign/" + name, view);
         boolean finished = visit.practice().now().isDone(task.exercise());
-        List<Task> spoken =
-                task.design().languages().stream()
-                        .flatMap(language -> task.in(language).stream())
-                        .toList();
-        List<String> reserved =
-                spoken.stream().flatMap(each -> each.stage().reserved().stream()).toList();
+        List<Task> spoken = task.design().languages().stream()
+                .flatMap(language -> task.in(language).stream())
+                .toList();
+        List<String> reserved = spoken.stream()
+                .flatMap(each -> each.stage().reserved().stream())
+                .toList();
         return new EditorView(
                 task.id(),
                 task.address(),
@@ -113,8 +107,8 @@ final class DesignPages implements Routes {
                 Optional.of(interview.view(task, revealed)),
                 finished || revealed.editorial()
                         ? new EditorView.Solution.Open(solution(task, interview, finished))
-                        : new EditorView.Solution.Closed(
-                                task.address("solution") + "&language=" + task.language().id()),
+                        : new EditorView.Solution.Closed(task.address("solution") + "&language="
+                                + task.language().id()),
                 EditorView.Code.of(
                         spoken.stream().map(each -> each.code(attempt)).toList(),
                         code.language(),
@@ -143,45 +137,37 @@ final class DesignPages implements Routes {
                         task.stage().given(),
                         EditorCode.files(code.text()),
                         task.previous()
-                                .flatMap(old ->
-                                        attempt.passed(old.number())
-                                                .filter(passed ->
-                                                        passed.submission().language()
-                                                                == task.language())
-                                                .map(passed ->
-                                                        old.withGiven(passed.submission().files())))
+                                .flatMap(old -> attempt.passed(old.number())
+                                        .filter(passed -> passed.submission().language() == task.language())
+                                        .map(passed -> old.withGiven(
+                                                passed.submission().files())))
                                 .orElseGet(TreeMap::new)));
     }
 
     private static List<DesignView.Given> given(Task task) {
-        Map<String, String> before =
-                task.previous()
-                        .<Map<String, String>>map(old -> old.stage().given())
-                        .orElse(Map.of());
+        Map<String, String> before = task.previous()
+                .<Map<String, String>>map(old -> old.stage().given())
+                .orElse(Map.of());
         return task.stage().given().entrySet().stream()
-                .map(file ->
-                        new DesignView.Given(
-                                file.getKey(),
-                                file.getValue(),
-                                !file.getValue().equals(before.get(file.getKey()))))
+                .map(file -> new DesignView.Given(
+                        file.getKey(), file.getValue(), !file.getValue().equals(before.get(file.getKey()))))
                 .toList();
     }
 
     /// @param finished if not, what tells about later stages is left out
     private Html solution(Task task, Interview interview, boolean finished) {
-        var solution =
-                new DesignView.Solution(
-                        task.language(),
-                        task.number(),
-                        ClassDiagram.of(
-                                task.stage().given(),
-                                task.stage().reference(),
-                                task.previous()
-                                        .map(old -> old.withGiven(old.stage().reference()))
-                                        .orElseGet(TreeMap::new)),
+        var solution = new DesignView.Solution(
+                task.language(),
+                task.number(),
+                ClassDiagram.of(
+                        task.stage().given(),
                         task.stage().reference(),
-                        finished ? markdown(interview.strong()) : Optional.empty(),
-                        finished ? markdown(interview.followUps()) : Optional.empty());
+                        task.previous()
+                                .map(old -> old.withGiven(old.stage().reference()))
+                                .orElseGet(TreeMap::new)),
+                task.stage().reference(),
+                finished ? markdown(interview.strong()) : Optional.empty(),
+                finished ? markdown(interview.followUps()) : Optional.empty());
         return house.templates().part("objectdesign/solution", solution);
     }
 
@@ -191,37 +177,30 @@ final class DesignPages implements Routes {
 
     private Html report(Visit visit, StoredSubmission stored, Task shown) {
         Task task = shown.in(stored.submission().language()).orElse(shown);
-        StageReport report =
-                StageReport.of(
-                        stored,
-                        task,
-                        task.previous()
-                                .flatMap(old ->
-                                        visit.journal()
-                                                .history()
-                                                .lastAccepted(old.id(), Optional.of(stored.id()))),
-                        house.submissions().awaited(stored.id()),
-                        () -> visit.next(task.exercise()));
+        StageReport report = StageReport.of(
+                stored,
+                task,
+                task.previous()
+                        .flatMap(old -> visit.journal().history().lastAccepted(old.id(), Optional.of(stored.id()))),
+                house.submissions().awaited(stored.id()),
+                () -> visit.next(task.exercise()));
         return house.templates().part("objectdesign/report", report);
     }
 
     private void submitted(Context context) {
         Visit visit = house.visit(context);
         ObjectDesign design = design(visit, context);
-        StoredSubmission stored =
-                SubmissionId.of(context.pathParam("id"))
-                        .flatMap(visit.journal().history()::find)
-                        .orElseThrow(DesignPages::missing);
-        Task task =
-                Task.of(stored.submission().exercise(), designs.get())
-                        .filter(each -> each.design().slug().equals(design.slug()))
-                        .orElseThrow(DesignPages::missing);
+        StoredSubmission stored = SubmissionId.of(context.pathParam("id"))
+                .flatMap(visit.journal().history()::find)
+                .orElseThrow(DesignPages::missing);
+        Task task = Task.of(stored.submission().exercise(), designs.get())
+                .filter(each -> each.design().slug().equals(design.slug()))
+                .orElseThrow(DesignPages::missing);
         SubmissionView.show(house, context, stored, task.address(), report(visit, stored, task));
     }
 
     private static Refusal missing() {
-        return new Refusal(
-                404, "No such submission", "This exercise has no submission at this address.");
+        return new Refusal(404, "No such submission", "This exercise has no submission at this address.");
     }
 
     private void reveal(Visit visit, Context context, Help kind) {
@@ -229,19 +208,13 @@ final class DesignPages implements Routes {
         Task task = task(context, design, attempt(visit, design));
         visit.journal()
                 .interviews()
-                .record(
-                        InterviewLog.name(task.exercise()),
-                        kind,
-                        index(visit, context, task, kind),
-                        house.now());
-        String page =
-                Optional.ofNullable(context.queryParam("language"))
-                        .flatMap(Language::of)
-                        .flatMap(task::in)
-                        .map(Task::editor)
-                        .orElse(task.address());
-        context.redirect(
-                page + (kind == Help.EDITORIAL ? "#solution" : "#interview"), HttpStatus.SEE_OTHER);
+                .record(InterviewLog.name(task.exercise()), kind, index(visit, context, task, kind), house.now());
+        String page = Optional.ofNullable(context.queryParam("language"))
+                .flatMap(Language::of)
+                .flatMap(task::in)
+                .map(Task::editor)
+                .orElse(task.address());
+        context.redirect(page + (kind == Help.EDITORIAL ? "#solution" : "#interview"), HttpStatus.SEE_OTHER);
     }
 
     /// @throws Refusal if there's no such question or hint
@@ -251,17 +224,12 @@ final class DesignPages implements Routes {
         }
         String index = context.pathParam("index");
         InterviewView talk = Interview.read(task.design().talk()).view(task, revealed(visit, task));
-        boolean there =
-                kind == Help.ASKED
-                        ? talk.clarifications().stream()
-                                .anyMatch(each ->
-                                        each.ask().equals(task.address("clarifications/" + index)))
-                        : talk.nextHint()
-                                .filter(task.address("hints/" + index)::equals)
-                                .isPresent();
+        boolean there = kind == Help.ASKED
+                ? talk.clarifications().stream()
+                        .anyMatch(each -> each.ask().equals(task.address("clarifications/" + index)))
+                : talk.nextHint().filter(task.address("hints/" + index)::equals).isPresent();
         if (!there) {
-            throw new Refusal(
-                    404, "Not found", "There's no question or next hint with this number.");
+            throw new Refusal(404, "Not found", "There's no question or next hint with this number.");
         }
         return Integer.parseInt(index);
     }

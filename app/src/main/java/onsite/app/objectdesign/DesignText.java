@@ -21,8 +21,7 @@ record DesignText(ObjectDesign design) implements InTerminal {
         return Task.tasks(design)
                 .get(stage - 1)
                 .in(language)
-                .orElseThrow(() ->
-                        new BadInput(name() + " isn't available in " + language.label() + "."));
+                .orElseThrow(() -> new BadInput(name() + " isn't available in " + language.label() + "."));
     }
 
     @Override
@@ -56,9 +55,7 @@ record DesignText(ObjectDesign design) implements InTerminal {
     public SortedMap<String, String> handout(Language language, int number) {
         var stage = task(number, language).stage();
         var files = new TreeMap<>(stage.given());
-        files.put(
-                statement(number).toString(),
-                "# " + stage.title() + "\n\n" + stage.statement() + "\n");
+        files.put(statement(number).toString(), "# " + stage.title() + "\n\n" + stage.statement() + "\n");
         return files;
     }
 
@@ -78,24 +75,19 @@ record DesignText(ObjectDesign design) implements InTerminal {
         if (judgement.verdict() != Verdict.ACCEPTED) {
             return lines;
         }
-        Task task =
-                Task.tasks(design).stream()
-                        .filter(each -> each.id().equals(judgement.exercise()))
-                        .findFirst()
-                        .orElseThrow();
+        Task task = Task.tasks(design).stream()
+                .filter(each -> each.id().equals(judgement.exercise()))
+                .findFirst()
+                .orElseThrow();
         if (!task(task.number(), judgement.language()).stage().isReviewed()) {
-            lines.add(
-                    paint.faint(
-                            "  Onsite checked what your code does. It only reviews the design of Java code."));
+            lines.add(paint.faint("  Onsite checked what your code does. It only reviews the design of Java code."));
         }
-        task.next()
-                .ifPresent(next -> {
-                    lines.add("");
-                    lines.add("  Up next: " + next.stage().title());
-                    lines.add(
-                            "  ./onsite start %s --lang %s --stage %d"
-                                    .formatted(id(), judgement.language().id(), next.number()));
-                });
+        task.next().ifPresent(next -> {
+            lines.add("");
+            lines.add("  Up next: " + next.stage().title());
+            lines.add("  ./onsite start %s --lang %s --stage %d"
+                    .formatted(id(), judgement.language().id(), next.number()));
+        });
         return lines;
     }
 }

@@ -46,11 +46,10 @@ public record DesignView(
 
     /// The files that the interviewer changed at this stage, such as `Size and Vehicle`.
     public String changed() {
-        List<String> names =
-                given.stream()
-                        .filter(Given::changed)
-                        .map(file -> file.name().replace(".java", ""))
-                        .toList();
+        List<String> names = given.stream()
+                .filter(Given::changed)
+                .map(file -> file.name().replace(".java", ""))
+                .toList();
         return names.size() < 2
                 ? String.join("", names)
                 : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();

@@ -15,8 +15,7 @@ import onsite.app.web.Markdown;
 /// @param strong what a strong candidate says, as Markdown; tells about every stage
 /// @param followUps Markdown
 record Interview(List<Question> questions, List<Hint> hints, String strong, String followUps) {
-    private static final Pattern ROW =
-            Pattern.compile("\\| *(\\d+) *\\|([^|]+)\\|([^|]+)\\|.*", Pattern.MULTILINE);
+    private static final Pattern ROW = Pattern.compile("\\| *(\\d+) *\\|([^|]+)\\|([^|]+)\\|.*", Pattern.MULTILINE);
     private static final Pattern HINT = Pattern.compile("\\*\\*Stage (\\d+)\\*\\*|\\d+\\. (.+)");
 
     /// @param stage at which the question comes up
@@ -30,20 +29,18 @@ record Interview(List<Question> questions, List<Hint> hints, String strong, Stri
         for (int i = 0; i < questions.size(); i++) {
             Question question = questions.get(i);
             if (question.stage() <= task.number()) {
-                asked.addFirst(
-                        new InterviewView.Question(
-                                question.question(),
-                                task.address("clarifications/" + i),
-                                revealed.asked().contains(i)
-                                        ? Optional.of(Markdown.render(question.answer()))
-                                        : Optional.empty()));
+                asked.addFirst(new InterviewView.Question(
+                        question.question(),
+                        task.address("clarifications/" + i),
+                        revealed.asked().contains(i)
+                                ? Optional.of(Markdown.render(question.answer()))
+                                : Optional.empty()));
             }
         }
-        List<Integer> ofStage =
-                IntStream.range(0, hints.size())
-                        .filter(i -> hints.get(i).stage() == task.number())
-                        .boxed()
-                        .toList();
+        List<Integer> ofStage = IntStream.range(0, hints.size())
+                .filter(i -> hints.get(i).stage() == task.number())
+                .boxed()
+                .toList();
         return new InterviewView(
                 asked,
                 ofStage.stream()
@@ -82,11 +79,10 @@ record Interview(List<Question> questions, List<Hint> hints, String strong, Stri
     private static List<Question> questions(String table) {
         return ROW.matcher(table)
                 .results()
-                .map(row ->
-                        new Question(
-                                Integer.parseInt(row.group(1)),
-                                row.group(2).strip(),
-                                row.group(3).strip()))
+                .map(row -> new Question(
+                        Integer.parseInt(row.group(1)),
+                        row.group(2).strip(),
+                        row.group(3).strip()))
                 .toList();
     }
 

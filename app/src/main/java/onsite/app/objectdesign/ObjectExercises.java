@@ -62,8 +62,7 @@ public final class ObjectExercises implements Feature {
             LazyContent.listing(Exercises.OBJECT, content -> designs.of(content).exercises());
 
     private final LazyContent<Spoken> spoken =
-            new LazyContent<>(content ->
-                    content.extract("object-languages", Spoken.class, () -> spoken(content)));
+            new LazyContent<>(content -> content.extract("object-languages", Spoken.class, () -> spoken(content)));
 
     private record Spoken(Map<Slug, List<Language>> languages) {}
 
@@ -74,18 +73,12 @@ public final class ObjectExercises implements Feature {
     private static final String SOLID = "SOLID principles" + JAVA_ONLY;
     private static final String PATTERNS = "Design patterns" + JAVA_ONLY;
     private static final Listing LISTING =
-            Listing.of(
-                    "Objects",
-                    30,
-                    "/practice/object",
-                    "Every piece moves differently. Where do the rules live?");
+            Listing.of("Objects", 30, "/practice/object", "Every piece moves differently. Where do the rules live?");
 
     @Override
     public Shelf shelf(Content content, Journal journal) {
-        Function<Exercise, List<Language>> languages =
-                exercise ->
-                        Objects.requireNonNull(
-                                spoken.of(content).languages().get(exercise.id().slug()));
+        Function<Exercise, List<Language>> languages = exercise -> Objects.requireNonNull(
+                spoken.of(content).languages().get(exercise.id().slug()));
         return new Shelf(
                 Exercises.OBJECT,
                 "Object design",
@@ -99,9 +92,7 @@ public final class ObjectExercises implements Feature {
 
     private Spoken spoken(Content content) {
         var languages = new TreeMap<Slug, List<Language>>();
-        designs.of(content)
-                .all()
-                .forEach((slug, design) -> languages.put(slug, design.languages()));
+        designs.of(content).all().forEach((slug, design) -> languages.put(slug, design.languages()));
         return new Spoken(languages);
     }
 
@@ -122,9 +113,7 @@ public final class ObjectExercises implements Feature {
     public Optional<Grader> grader(ExerciseId exercise, Content content, SharedWorkshop shared) {
         return exercise.is(Exercises.OBJECT)
                 ? Task.of(exercise, designs.of(content).all())
-                        .map(task ->
-                                new StageGrader(
-                                        task.design(), task.stage(), check, shared::workshop))
+                        .map(task -> new StageGrader(task.design(), task.stage(), check, shared::workshop))
                 : Optional.empty();
     }
 
@@ -135,19 +124,13 @@ public final class ObjectExercises implements Feature {
         for (ObjectDesign design : read.designs().values()) {
             var id = new ExerciseId(Exercises.OBJECT, design.slug());
             checks.add(
-                    ExerciseCheck.of(
-                            id,
-                            content.root(),
-                            "objects",
-                            getClass(),
-                            depth -> found(design, shared, depth)));
+                    ExerciseCheck.of(id, content.root(), "objects", getClass(), depth -> found(design, shared, depth)));
         }
         ExerciseCheck.unreadable("objects", read.diagnostics()).ifPresent(checks::add);
         return checks;
     }
 
-    private Found found(ObjectDesign design, SharedWorkshop shared, CheckDepth depth)
-            throws InterruptedException {
+    private Found found(ObjectDesign design, SharedWorkshop shared, CheckDepth depth) throws InterruptedException {
         try (Workplace place = shared.workshop().enter(Progress.NONE)) {
             var complaints = new ArrayList<String>();
             var undecided = new ArrayList<String>();
@@ -177,9 +160,8 @@ public final class ObjectExercises implements Feature {
         return new Designs(
                 read.designs(),
                 read.designs().values().stream()
-                        .map(design ->
-                                exercise(design, questions)
-                                        .with(teaser(content, design.slug()).teaser()))
+                        .map(design -> exercise(design, questions)
+                                .with(teaser(content, design.slug()).teaser()))
                         .toList());
     }
 
@@ -196,17 +178,15 @@ public final class ObjectExercises implements Feature {
 
     /// The interview question about the same design knows its theme.
     private static Exercise exercise(ObjectDesign design, Questions questions) {
-        Optional<Question> question =
-                Optional.ofNullable(questions.questions().get(Stage.question(design.slug()).slug()))
-                        .filter(each -> each.round() == RoundType.OBJECT_DESIGN);
+        Optional<Question> question = Optional.ofNullable(
+                        questions.questions().get(Stage.question(design.slug()).slug()))
+                .filter(each -> each.round() == RoundType.OBJECT_DESIGN);
         return new Exercise(
                 new ExerciseId(Exercises.OBJECT, design.slug()),
                 design.name(),
                 Stream.concat(design.aliases().stream(), SEARCHED.stream()).toList(),
                 design.difficulty(),
-                design.refactoring()
-                        .or(() -> question.map(questions::theme))
-                        .orElse("Object design"),
+                design.refactoring().or(() -> question.map(questions::theme)).orElse("Object design"),
                 question.map(Question::theme).stream().toList(),
                 List.of(RoundType.OBJECT_DESIGN),
                 Duration.ofMinutes(design.minutes()),

@@ -11,15 +11,11 @@ import java.util.stream.IntStream;
 ///
 /// @param line from 1
 public record Place(String file, int line) {
-    private static final Pattern FORM =
-            Pattern.compile(" in (\\w+\\.java|[\\w-]+\\.(?:py|go)), line (\\d+)");
+    private static final Pattern FORM = Pattern.compile(" in (\\w+\\.java|[\\w-]+\\.(?:py|go)), line (\\d+)");
     private static final Pattern METHOD =
             Pattern.compile("(?:\\bdef |^func (?:\\([^)]*\\) )?)(\\w+)\\(|(\\w+)\\([^;]*\\{");
     private static final List<String> UNFINISHED =
-            List.of(
-                    "throw new " + Starter.UNFINISHED_TYPE,
-                    "raise NotImplementedError",
-                    "panic(\"not implemented\")");
+            List.of("throw new " + Starter.UNFINISHED_TYPE, "raise NotImplementedError", "panic(\"not implemented\")");
 
     /// Finds it in a text such as `NullPointerException in Spots.java, line 7`.
     static Optional<Place> in(String crash) {
@@ -32,9 +28,7 @@ public record Place(String file, int line) {
     /// The method that the candidate hasn't written yet, if the starting code is still there.
     Optional<String> unwritten(Map<String, String> files) {
         List<String> lines = files.getOrDefault(file, "").lines().toList();
-        if (line < 1
-                || line > lines.size()
-                || UNFINISHED.stream().noneMatch(lines.get(line - 1)::contains)) {
+        if (line < 1 || line > lines.size() || UNFINISHED.stream().noneMatch(lines.get(line - 1)::contains)) {
             return Optional.empty();
         }
         return IntStream.iterate(line - 1, at -> at >= 0, at -> at - 1)

@@ -17,8 +17,7 @@ public record Requirement(String title, Html text, List<Passage> blocks) {
     }
 
     static Requirement of(DesignStage stage) {
-        return new Requirement(
-                stage.title(), Markdown.render(said(stage)), Passage.of(rest(stage)));
+        return new Requirement(stage.title(), Markdown.render(said(stage)), Passage.of(rest(stage)));
     }
 
     /// Everything before the first heading.

@@ -54,13 +54,11 @@ public record Rework(List<File> files, int lines, int fresh) {
 
     /// Whether a new file has most of an old one that stays as it is. Then there are two versions
     /// to maintain, and all of the new one is rework.
-    private static boolean isChangedCopy(
-            String text, Map<String, String> before, Map<String, String> after) {
+    private static boolean isChangedCopy(String text, Map<String, String> before, Map<String, String> after) {
         return before.values().stream()
                 .filter(after::containsValue)
-                .anyMatch(old ->
-                        copied(List.of(old), text)
-                                >= Math.max(CHANGED_COPY_MIN, telling(old).size() / 2));
+                .anyMatch(old -> copied(List.of(old), text)
+                        >= Math.max(CHANGED_COPY_MIN, telling(old).size() / 2));
     }
 
     /// How many lines of a new file come from existing ones, at least three in a row. Imports and

@@ -84,8 +84,8 @@ public record StageReport(
             Optional<StoredSubmission> passed,
             boolean awaited,
             Supplier<Optional<NextStep>> upNext) {
-        Optional<StoredSubmission> before =
-                passed.filter(old -> old.submission().language() == stored.submission().language());
+        Optional<StoredSubmission> before = passed.filter(
+                old -> old.submission().language() == stored.submission().language());
         Optional<Judgement> judged = stored.judgement();
         Verdict verdict = judged.map(Judgement::verdict).orElse(Verdict.JUDGE_ERROR);
         boolean accepted = verdict == Verdict.ACCEPTED;
@@ -110,15 +110,12 @@ public record StageReport(
                         .map(MessageView::of)
                         .orElse(List.of()),
                 story,
-                before.isPresent()
-                        ? judged.map(each -> lost(each, task)).orElse(List.of())
-                        : List.of(),
+                before.isPresent() ? judged.map(each -> lost(each, task)).orElse(List.of()) : List.of(),
                 judged.map(StageReport::printed).orElse(""),
                 judged.map(Remark::of).orElse(List.of()),
                 accepted ? unmeasured(task, passed.isPresent() && before.isEmpty()) : "",
                 before.flatMap(old -> comparison(old, stored, task)),
-                judged.filter(each -> !each.cases().isEmpty())
-                        .map(_ -> classes(before, stored, task)),
+                judged.filter(each -> !each.cases().isEmpty()).map(_ -> classes(before, stored, task)),
                 task.next()
                         .filter(_ -> accepted)
                         .map(next -> new Next(next.number(), next.stage().title(), next.editor())),
@@ -134,8 +131,7 @@ public record StageReport(
         return ((task.stage().isReviewed() ? "" : review) + " " + (switched ? rework : "")).strip();
     }
 
-    private static VerdictSign sign(
-            Judgement judgement, Optional<Story> story, StoredSubmission stored, Task task) {
+    private static VerdictSign sign(Judgement judgement, Optional<Story> story, StoredSubmission stored, Task task) {
         return VerdictSign.of(
                 judgement.verdict(),
                 story.flatMap(Story::place)
@@ -147,24 +143,22 @@ public record StageReport(
     private static String headline(Judgement judgement, Task task) {
         return switch (judgement.verdict()) {
             case ACCEPTED ->
-                    task.isLast()
-                            ? (task.number() == 2 ? "Both" : "All " + task.number())
-                                    + " stages passed"
-                            : "Stage " + task.number() + " passed";
+                task.isLast()
+                        ? (task.number() == 2 ? "Both" : "All " + task.number()) + " stages passed"
+                        : "Stage " + task.number() + " passed";
             case COMPILE_ERROR -> "Doesn't compile";
             case JUDGE_ERROR -> "Not judged";
             case RUN_TIME_ERROR -> "Your code crashed";
             case WRONG_ANSWER, TIME_LIMIT_EXCEEDED, MEMORY_LIMIT_EXCEEDED, OUTPUT_LIMIT_EXCEEDED ->
-                    judgement.failure().map(Story::inShort).orElse(judgement.label());
+                judgement.failure().map(Story::inShort).orElse(judgement.label());
         };
     }
 
     private static List<String> lost(Judgement judgement, Task task) {
-        List<String> old =
-                task.stage().scenarios().stream()
-                        .filter(scenario -> scenario.stage() < task.number())
-                        .map(Scenario::name)
-                        .toList();
+        List<String> old = task.stage().scenarios().stream()
+                .filter(scenario -> scenario.stage() < task.number())
+                .map(Scenario::name)
+                .toList();
         var lost = new ArrayList<String>();
         for (CaseResult played : judgement.cases()) {
             if (played.verdict() != Verdict.ACCEPTED && old.contains(played.name())) {
@@ -175,29 +169,29 @@ public record StageReport(
     }
 
     private static String printed(Judgement judgement) {
-        return judgement.cases().isEmpty() ? "" : Legible.of(judgement.cases().getLast().printed());
+        return judgement.cases().isEmpty()
+                ? ""
+                : Legible.of(judgement.cases().getLast().printed());
     }
 
-    private static ClassDiagram classes(
-            Optional<StoredSubmission> before, StoredSubmission now, Task task) {
+    private static ClassDiagram classes(Optional<StoredSubmission> before, StoredSubmission now, Task task) {
         return ClassDiagram.of(
                 task.stage().given(),
                 now.submission().files(),
                 task.previous()
-                        .flatMap(
-                                old -> before.map(each -> old.withGiven(each.submission().files())))
+                        .flatMap(old -> before.map(
+                                each -> old.withGiven(each.submission().files())))
                         .orElseGet(TreeMap::new));
     }
 
-    private static Optional<Comparison> comparison(
-            StoredSubmission before, StoredSubmission now, Task task) {
+    private static Optional<Comparison> comparison(StoredSubmission before, StoredSubmission now, Task task) {
         return task.previous()
                 .map(Task::stage)
-                .map(old ->
-                        new Comparison(
-                                Rework.between(
-                                        before.submission().files(), now.submission().files()),
-                                Rework.between(old.reference(), task.stage().reference()).lines(),
-                                Rework.between(old.tangled(), task.stage().tangled()).lines()));
+                .map(old -> new Comparison(
+                        Rework.between(
+                                before.submission().files(), now.submission().files()),
+                        Rework.between(old.reference(), task.stage().reference())
+                                .lines(),
+                        Rework.between(old.tangled(), task.stage().tangled()).lines()));
     }
 }

@@ -17,8 +17,7 @@ import onsite.objects.DesignStage;
 /// leaves to the candidate. For Python and Go, the author has written these files.
 final class Starter {
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*");
-    private static final Pattern INTERFACE =
-            Pattern.compile("(?s)\\binterface (\\w+)[^{]*\\{(.*)}\\s*$");
+    private static final Pattern INTERFACE = Pattern.compile("(?s)\\binterface (\\w+)[^{]*\\{(.*)}\\s*$");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import [\\w.]+\\.(\\w+);$");
     static final String UNFINISHED_TYPE = "UnsupportedOperationException";
     private static final String UNFINISHED = "throw new " + UNFINISHED_TYPE + "();";
@@ -29,24 +28,21 @@ final class Starter {
         if (task.stage().translation().isPresent()) {
             return task.stage().translation().get().starter();
         }
-        return task.design().refactoring().isPresent()
-                ? task.stage().tangled()
-                : skeletons(task.stage());
+        return task.design().refactoring().isPresent() ? task.stage().tangled() : skeletons(task.stage());
     }
 
     private static SortedMap<String, String> skeletons(DesignStage stage) {
         SortedMap<String, String> files = new TreeMap<>();
         String given = String.join("\n", stage.given().values());
-        stage.reference()
-                .forEach((name, source) -> {
-                    String type = name.replace(".java", "");
-                    Optional<String> implemented = implemented(type, source, stage.given());
-                    if (implemented.isPresent()) {
-                        files.put(name, implemented.get());
-                    } else if (mentions(COMMENT.matcher(given).replaceAll(""), type)) {
-                        files.put(name, "class " + type + " {}\n");
-                    }
-                });
+        stage.reference().forEach((name, source) -> {
+            String type = name.replace(".java", "");
+            Optional<String> implemented = implemented(type, source, stage.given());
+            if (implemented.isPresent()) {
+                files.put(name, implemented.get());
+            } else if (mentions(COMMENT.matcher(given).replaceAll(""), type)) {
+                files.put(name, "class " + type + " {}\n");
+            }
+        });
         if (files.isEmpty()) {
             files.put("Main.java", "class Main {}\n");
         }
@@ -58,63 +54,47 @@ final class Starter {
     }
 
     /// The class without its secrets, if it implements a given interface.
-    private static Optional<String> implemented(
-            String type, String source, Map<String, String> given) {
+    private static Optional<String> implemented(String type, String source, Map<String, String> given) {
         for (String text : given.values()) {
-            Optional<MatchResult> found =
-                    INTERFACE.matcher(COMMENT.matcher(text).replaceAll("")).results().findFirst();
+            Optional<MatchResult> found = INTERFACE
+                    .matcher(COMMENT.matcher(text).replaceAll(""))
+                    .results()
+                    .findFirst();
             if (found.isPresent()
-                    && Pattern.compile(
-                                    "class "
-                                            + type
-                                            + "\\b[^{]*\\bimplements [^{]*\\b"
-                                            + found.get().group(1)
-                                            + "\\b")
+                    && Pattern.compile("class "
+                                    + type
+                                    + "\\b[^{]*\\bimplements [^{]*\\b"
+                                    + found.get().group(1)
+                                    + "\\b")
                             .matcher(source)
                             .find()) {
-                return Optional.of(
-                        skeleton(type, source, text, found.get().group(1), found.get().group(2)));
+                return Optional.of(skeleton(
+                        type, source, text, found.get().group(1), found.get().group(2)));
             }
         }
         return Optional.empty();
     }
 
-    private static String skeleton(
-            String type, String source, String given, String implemented, String body) {
+    private static String skeleton(String type, String source, String given, String implemented, String body) {
         List<String> members = new ArrayList<>();
         Pattern.compile("(?m)^    (?:public )?" + type + "\\(([^)]+)\\)")
                 .matcher(source)
                 .results()
                 .findFirst()
-                .ifPresent(constructor ->
-                        members.add(
-                                "    " + type + "(" + oneLine(constructor.group(1)) + ") {}\n"));
+                .ifPresent(constructor -> members.add("    " + type + "(" + oneLine(constructor.group(1)) + ") {}\n"));
         Stream.of(body.split(";"))
                 .map(Starter::oneLine)
                 .filter(method -> method.endsWith(")"))
                 .forEach(method ->
-                        members.add(
-                                "    @Override\n    public "
-                                        + method
-                                        + " {\n        "
-                                        + UNFINISHED
-                                        + "\n    }\n"));
-        String code =
-                "class "
-                        + type
-                        + " implements "
-                        + implemented
-                        + " {\n"
-                        + String.join("\n", members)
-                        + "}\n";
-        String imports =
-                IMPORT.matcher(given + "\n" + source)
-                        .results()
-                        .filter(each -> mentions(code, each.group(1)))
-                        .map(MatchResult::group)
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining("\n"));
+                        members.add("    @Override\n    public " + method + " {\n        " + UNFINISHED + "\n    }\n"));
+        String code = "class " + type + " implements " + implemented + " {\n" + String.join("\n", members) + "}\n";
+        String imports = IMPORT.matcher(given + "\n" + source)
+                .results()
+                .filter(each -> mentions(code, each.group(1)))
+                .map(MatchResult::group)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("\n"));
         return imports.isEmpty() ? code : imports + "\n\n" + code;
     }
 

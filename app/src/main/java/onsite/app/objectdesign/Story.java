@@ -44,22 +44,18 @@ public record Story(
         read(failure.input().get()).forEach(each -> input.add(each.asText()));
         String expected = read(failure.expected().orElse("\"\"")).asText();
         String[] message = failure.message().split("\n", 2);
-        Marked.Pair pair =
-                verdict == Verdict.WRONG_ANSWER
-                        ? Marked.Pair.of(expected, actual(failure))
-                        : new Marked.Pair(Marked.plain(expected), Marked.plain(actual(failure)));
-        return Optional.of(
-                new Story(
-                        message[0],
-                        message.length > 1 ? message[1] : "",
-                        failure.test(),
-                        input.getFirst(),
-                        input.subList(1, input.size()),
-                        pair.expected(),
-                        pair.actual(),
-                        verdict == Verdict.RUN_TIME_ERROR
-                                ? Place.in(actual(failure))
-                                : Optional.empty()));
+        Marked.Pair pair = verdict == Verdict.WRONG_ANSWER
+                ? Marked.Pair.of(expected, actual(failure))
+                : new Marked.Pair(Marked.plain(expected), Marked.plain(actual(failure)));
+        return Optional.of(new Story(
+                message[0],
+                message.length > 1 ? message[1] : "",
+                failure.test(),
+                input.getFirst(),
+                input.subList(1, input.size()),
+                pair.expected(),
+                pair.actual(),
+                verdict == Verdict.RUN_TIME_ERROR ? Place.in(actual(failure)) : Optional.empty()));
     }
 
     private static String actual(Failure failure) {

@@ -23,8 +23,9 @@ record Task(ObjectDesign design, DesignStage stage) {
     static Optional<Task> of(ExerciseId id, Map<Slug, ObjectDesign> designs) {
         return Optional.ofNullable(designs.get(Stage.whole(id).slug()))
                 .filter(_ -> id.is(Exercises.OBJECT))
-                .map(design ->
-                        tasks(design).stream().filter(task -> task.id().equals(id)).findFirst())
+                .map(design -> tasks(design).stream()
+                        .filter(task -> task.id().equals(id))
+                        .findFirst())
                 .flatMap(task -> task);
     }
 
@@ -103,7 +104,8 @@ record Task(ObjectDesign design, DesignStage stage) {
 
     /// The page of this stage, in this language.
     String editor() {
-        return address() + (design.languages().size() > 1 ? "&language=" + language().id() : "");
+        return address()
+                + (design.languages().size() > 1 ? "&language=" + language().id() : "");
     }
 
     /// The page of this stage.

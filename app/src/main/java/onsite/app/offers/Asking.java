@@ -30,12 +30,11 @@ final class Asking {
     Asking(Comparison comparison, Findings findings) {
         this.comparison = comparison;
         this.findings = findings;
-        this.today =
-                Comparison.of(
-                        comparison.pays().stream().map(Pay::offer).toList(),
-                        Pay.YEARS,
-                        BigDecimal.valueOf(100),
-                        comparison.rates());
+        this.today = Comparison.of(
+                comparison.pays().stream().map(Pay::offer).toList(),
+                Pay.YEARS,
+                BigDecimal.valueOf(100),
+                comparison.rates());
     }
 
     /// @param ids of the offers, in the order of the comparison
@@ -52,8 +51,7 @@ final class Asking {
         for (int i = 0; i < ids.size(); i++) {
             Pay pay = comparison.pays().get(i);
             if (comparison.isBehind(pay)) {
-                String address =
-                        "/offers?price=" + comparison.pricePercent() + "&ask=" + ids.get(i);
+                String address = "/offers?price=" + comparison.pricePercent() + "&ask=" + ids.get(i);
                 others.add(new Fact(findings.name(pay), address + "#ask"));
                 chosen = ids.get(i).equals(asked) ? pay : chosen;
             }
@@ -62,15 +60,14 @@ final class Asking {
         others.removeIf(other -> other.name().equals(name));
         Pay flat = today.pays().get(findings.index(chosen));
         Findings.Advice advice = findings.advice(chosen);
-        return Optional.of(
-                new Panel(
-                        advice.goal(),
-                        "Ask " + name + " " + advice.how(),
-                        advice.asks(),
-                        advice.why() + hint(chosen),
-                        practice(flat),
-                        letter(flat),
-                        others));
+        return Optional.of(new Panel(
+                advice.goal(),
+                "Ask " + name + " " + advice.how(),
+                advice.asks(),
+                advice.why() + hint(chosen),
+                practice(flat),
+                letter(flat),
+                others));
     }
 
     /// There is no gap to close, so the candidate decides what to ask for.
@@ -99,7 +96,8 @@ final class Asking {
         fields.put("sign-on", text(Money.sum(offer.signOn())));
         if (first(offer).filter(grant -> grant.schedule().size() != Pay.YEARS).isPresent()) {
             fields.put(
-                    "stock", text(Money.sum(pay.years().stream().map(YearOfPay::equity).toList())));
+                    "stock",
+                    text(Money.sum(pay.years().stream().map(YearOfPay::equity).toList())));
         }
         return Forms.address("/negotiation", fields);
     }
@@ -110,15 +108,13 @@ final class Asking {
         Map<String, String> fields = terms(pay);
         Money signOn = offer.signOn().stream().findFirst().orElse(Money.ZERO);
         fields.put("sign-on", text(signOn));
-        first(offer)
-                .ifPresent(grant -> {
-                    BigDecimal percent =
-                            grant.cliffMonths() > 12
-                                    ? BigDecimal.ZERO
-                                    : grant.schedule().getFirst();
-                    fields.put("first-year", Amounts.plain(percent) + "%");
-                    fields.put("stock-years", String.valueOf(grant.schedule().size()));
-                });
+        first(offer).ifPresent(grant -> {
+            BigDecimal percent = grant.cliffMonths() > 12
+                    ? BigDecimal.ZERO
+                    : grant.schedule().getFirst();
+            fields.put("first-year", Amounts.plain(percent) + "%");
+            fields.put("stock-years", String.valueOf(grant.schedule().size()));
+        });
         if (today.isBehind(pay)) {
             Raise raise = Raise.toward(today.gap(pay), offer);
             want(fields, "base", offer.base(), raise.base());
@@ -142,18 +138,15 @@ final class Asking {
     private Map<String, String> terms(Pay pay) {
         Offer offer = pay.offer();
         BigDecimal percent = offer.bonusPercent();
-        String bonus =
-                offer.fixedBonus().cents() > 0
-                        ? offer.currency() + " " + text(offer.fixedBonus())
-                        : Amounts.plain(percent) + (percent.signum() > 0 ? "%" : "");
-        Map<String, String> fields =
-                new TreeMap<>(
-                        Map.of(
-                                "company", offer.company(),
-                                "currency", offer.currency().getCurrencyCode(),
-                                "base", text(offer.base()),
-                                "bonus", bonus,
-                                "stock", text(offer.stock())));
+        String bonus = offer.fixedBonus().cents() > 0
+                ? offer.currency() + " " + text(offer.fixedBonus())
+                : Amounts.plain(percent) + (percent.signum() > 0 ? "%" : "");
+        Map<String, String> fields = new TreeMap<>(Map.of(
+                "company", offer.company(),
+                "currency", offer.currency().getCurrencyCode(),
+                "base", text(offer.base()),
+                "bonus", bonus,
+                "stock", text(offer.stock())));
         if (today.isBehind(pay)) {
             Pay best = today.best();
             fields.put("rival", best.offer().company());
@@ -166,8 +159,7 @@ final class Asking {
 
     /// Small amounts get their cents, so that the next form doesn't ask about them.
     private static String text(Money money) {
-        boolean isWhole =
-                money.cents() == 0 || (money.cents() % 100 == 0 && money.cents() >= 100_000);
+        boolean isWhole = money.cents() == 0 || (money.cents() % 100 == 0 && money.cents() >= 100_000);
         return isWhole ? String.valueOf(money.cents() / 100) : money.amount().toPlainString();
     }
 }

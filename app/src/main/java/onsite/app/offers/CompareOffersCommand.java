@@ -50,8 +50,7 @@ import picocli.CommandLine.Parameters;
         name = "compare",
         description = {
             "Compares job offers, year by year.",
-            "Each file describes one offer. docs/offers.md shows the format, and content/offers"
-                    + " has examples."
+            "Each file describes one offer. docs/offers.md shows the format, and content/offers" + " has examples."
         })
 public final class CompareOffersCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -63,14 +62,10 @@ public final class CompareOffersCommand implements Callable<Integer> {
     @Option(
             names = "--share-price",
             paramLabel = "PERCENT",
-            description =
-                    "the share price when stock vests, as a percentage of today's: 70 if it drops by 30%%")
+            description = "the share price when stock vests, as a percentage of today's: 70 if it drops by 30%%")
     private String price = "100";
 
-    @Option(
-            names = "--years",
-            paramLabel = "N",
-            description = "how many years to compare, from 1 to 10 (default: 4)")
+    @Option(names = "--years", paramLabel = "N", description = "how many years to compare, from 1 to 10 (default: 4)")
     private String years = String.valueOf(Pay.YEARS);
 
     @Option(
@@ -79,10 +74,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
             description = "an exchange rate, such as EUR=1.08; give one for every currency but one")
     private List<String> rates = List.of();
 
-    @Option(
-            names = "--rate-date",
-            paramLabel = "DATE",
-            description = "the date of these rates (default: today)")
+    @Option(names = "--rate-date", paramLabel = "DATE", description = "the date of these rates (default: today)")
     private String rateDate = "today";
 
     @Option(names = "--json", description = "print one JSON object")
@@ -100,11 +92,14 @@ public final class CompareOffersCommand implements Callable<Integer> {
             String currency,
             List<YearReport> years,
             BigDecimal average,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Converted converted,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ExitReport> exits) {}
 
-    private record YearReport(
-            int year, BigDecimal cash, BigDecimal equity, BigDecimal benefits, BigDecimal total) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Converted converted,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            List<ExitReport> exits) {}
+
+    private record YearReport(int year, BigDecimal cash, BigDecimal equity, BigDecimal benefits, BigDecimal total) {}
 
     private record Converted(String currency, BigDecimal average) {}
 
@@ -118,10 +113,9 @@ public final class CompareOffersCommand implements Callable<Integer> {
         Comparison comparison = Comparison.of(offers, count, pricePercent, rates(offers));
         PrintStream out = terminal.out();
         if (json) {
-            out.println(
-                    new ObjectMapper()
-                            .enable(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN)
-                            .writeValueAsString(report(comparison)));
+            out.println(new ObjectMapper()
+                    .enable(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN)
+                    .writeValueAsString(report(comparison)));
         } else {
             new ComparisonText(comparison, out).print();
         }
@@ -134,9 +128,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
 
     private Reading<BigDecimal> sharePrice() {
         // A share may gain more than any other percentage could.
-        return price.matches("[0-9]{4}|10000")
-                ? Reading.of(new BigDecimal(price))
-                : Typed.percent(price);
+        return price.matches("[0-9]{4}|10000") ? Reading.of(new BigDecimal(price)) : Typed.percent(price);
     }
 
     /// Prices are in the currency that they name, or else in the one offer currency without a rate.
@@ -154,41 +146,27 @@ public final class CompareOffersCommand implements Callable<Integer> {
         if (prices.isEmpty()) {
             return Rates.NONE;
         }
-        List<Currency> rest =
-                Stream.concat(
-                                offers.stream()
-                                        .map(Offer::currency)
-                                        .filter(each -> !prices.containsKey(each)),
-                                prices.values().stream()
-                                        .flatMap(text ->
-                                                Typed.price(text, Optional.empty())
-                                                        .found()
-                                                        .flatMap(Amount::currency)
-                                                        .stream()))
-                        .distinct()
-                        .toList();
+        List<Currency> rest = Stream.concat(
+                        offers.stream().map(Offer::currency).filter(each -> !prices.containsKey(each)),
+                        prices.values().stream()
+                                .flatMap(text ->
+                                        Typed.price(text, Optional.empty()).found().flatMap(Amount::currency).stream()))
+                .distinct()
+                .toList();
         if (rest.size() != 1 || prices.containsKey(rest.getFirst())) {
-            throw new BadInput(
-                    "Give a --rate for every currency except the one to compare in"
-                            + (rest.size() > 1
-                                    ? ". These have none: "
-                                            + rest.stream()
-                                                    .map(Currency::toString)
-                                                    .collect(Collectors.joining(", "))
-                                            + "."
-                                    : "."));
+            throw new BadInput("Give a --rate for every currency except the one to compare in"
+                    + (rest.size() > 1
+                            ? ". These have none: "
+                                    + rest.stream().map(Currency::toString).collect(Collectors.joining(", "))
+                                    + "."
+                            : "."));
         }
         Currency base = rest.getFirst();
-        LocalDate on =
-                value(
-                        "--rate-date",
-                        RateForm.day(
-                                rateDate,
-                                LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())));
+        LocalDate on = value(
+                "--rate-date", RateForm.day(rateDate, LocalDate.ofInstant(clock.instant(), ZoneId.systemDefault())));
         Map<Currency, Rates.Rate> read = new HashMap<>();
         prices.forEach((currency, text) ->
-                read.put(
-                        currency, new Rates.Rate(value("--rate", RateForm.price(text, base)), on)));
+                read.put(currency, new Rates.Rate(value("--rate", RateForm.price(text, base)), on)));
         return new Rates(base, read);
     }
 
@@ -202,10 +180,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
             }
             try {
                 String text = text(file);
-                OfferFile.read(
-                                text,
-                                new OfferValues(text, OfferValues.Source.FILE),
-                                diagnostics.in(file))
+                OfferFile.read(text, new OfferValues(text, OfferValues.Source.FILE), diagnostics.in(file))
                         .ifPresent(offers::add);
             } catch (UnreadableException e) {
                 diagnostics.add(file, e);
@@ -213,9 +188,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
         }
         if (!diagnostics.isEmpty()) {
             throw new BadInput(
-                    diagnostics.all().stream()
-                            .map(Diagnostic::toString)
-                            .collect(Collectors.joining("\n")));
+                    diagnostics.all().stream().map(Diagnostic::toString).collect(Collectors.joining("\n")));
         }
         return offers;
     }
@@ -223,8 +196,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
     private static String text(Path file) throws UnreadableException {
         try {
             if (!Files.isRegularFile(file) || Files.size(file) > Folder.FILE_BYTES_MAX) {
-                throw new UnreadableException(
-                        0, "this isn't an offer: name a text file of at most 1 MiB");
+                throw new UnreadableException(0, "this isn't an offer: name a text file of at most 1 MiB");
             }
             return SavedText.decode(Files.readAllBytes(file));
         } catch (IOException e) {
@@ -233,7 +205,8 @@ public final class CompareOffersCommand implements Callable<Integer> {
     }
 
     private static Report report(Comparison comparison) {
-        return new Report(comparison.pays().stream().map(pay -> report(comparison, pay)).toList());
+        return new Report(
+                comparison.pays().stream().map(pay -> report(comparison, pay)).toList());
     }
 
     private static OfferReport report(Comparison comparison, Pay pay) {
@@ -253,11 +226,7 @@ public final class CompareOffersCommand implements Callable<Integer> {
 
     private static YearReport report(YearOfPay year) {
         return new YearReport(
-                year.year(),
-                number(year.cash()),
-                number(year.equity()),
-                number(year.benefits()),
-                number(year.total()));
+                year.year(), number(year.cash()), number(year.equity()), number(year.benefits()), number(year.total()));
     }
 
     private static List<ExitReport> report(StockOptions options) {

@@ -18,8 +18,7 @@ import onsite.career.offer.Rates;
 
 /// Turns the candidate's saved offers and wishes into what the page Offers shows.
 final class ComparisonPage {
-    private static final Map<Integer, String> PRICES =
-            Map.of(100, "Stays flat", 70, "Drops 30%", 130, "Rises 30%");
+    private static final Map<Integer, String> PRICES = Map.of(100, "Stays flat", 70, "Drops 30%", 130, "Rises 30%");
 
     /// @param doubt what the form would ask if the offer were entered today
     private record Own(String id, Offer offer, Optional<String> doubt) {}
@@ -49,15 +48,13 @@ final class ComparisonPage {
         return RateForm.of(wishes, currencies().toList());
     }
 
-    OffersView view(
-            Context context, Optional<RateForm> rateForm, Optional<OffersView.Removed> removed) {
+    OffersView view(Context context, Optional<RateForm> rateForm, Optional<OffersView.Removed> removed) {
         if (own.isEmpty()) {
             return OffersView.empty(removed);
         }
         int price = price(context);
         Rates rates = RateForm.rates(wishes);
-        Comparison comparison =
-                Comparison.of(offers(), Pay.YEARS, BigDecimal.valueOf(price), rates);
+        Comparison comparison = Comparison.of(offers(), Pay.YEARS, BigDecimal.valueOf(price), rates);
         var findings = new Findings(comparison);
         var columns = new OfferColumns(comparison, findings);
         List<Column> shown = new ArrayList<>();
@@ -69,24 +66,20 @@ final class ComparisonPage {
             shown.add(columns.column(id, pay, Wishes.limit(wishes, offers())));
             pay.offer()
                     .options()
-                    .ifPresent(options ->
-                            exits.add(Payouts.of(id, findings.name(pay), pay.offer(), options)));
-            own.get(i)
-                    .doubt()
-                    .ifPresent(doubt ->
-                            doubts.add(new OffersView.Doubt(id, findings.name(pay), doubt)));
+                    .ifPresent(options -> exits.add(Payouts.of(id, findings.name(pay), pay.offer(), options)));
+            own.get(i).doubt().ifPresent(doubt -> doubts.add(new OffersView.Doubt(id, findings.name(pay), doubt)));
         }
         return new OffersView(
                 findings.headline(),
                 findings.basis(currencies()),
                 doubts,
                 Stream.of(100, 70, 130)
-                        .map(each ->
-                                new OffersView.Price(
-                                        each, PRICES.getOrDefault(each, ""), each == price))
+                        .map(each -> new OffersView.Price(each, PRICES.getOrDefault(each, ""), each == price))
                         .toList(),
                 shown,
-                comparison.ranked().stream().map(pay -> shown.get(findings.index(pay))).toList(),
+                comparison.ranked().stream()
+                        .map(pay -> shown.get(findings.index(pay)))
+                        .toList(),
                 new Asking(comparison, findings)
                         .panel(
                                 own.stream().map(Own::id).toList(),
@@ -100,14 +93,13 @@ final class ComparisonPage {
 
     private List<OffersView.Criterion> criteria() {
         return Fit.CRITERIA.stream()
-                .map(each ->
-                        new OffersView.Criterion(
-                                each.id(),
-                                each.name(),
-                                Fit.weight(wishes, each),
-                                own.stream()
-                                        .map(one -> Fit.rating(wishes, each, one.id()))
-                                        .toList()))
+                .map(each -> new OffersView.Criterion(
+                        each.id(),
+                        each.name(),
+                        Fit.weight(wishes, each),
+                        own.stream()
+                                .map(one -> Fit.rating(wishes, each, one.id()))
+                                .toList()))
                 .toList();
     }
 

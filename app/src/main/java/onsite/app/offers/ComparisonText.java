@@ -29,7 +29,8 @@ final class ComparisonText {
         out.println(Text.cut(String.join(" ", findings.headline()), Terminal.WIDTH));
         out.println();
         table();
-        paragraph(findings.basis(comparison.pays().stream().map(pay -> pay.offer().currency())));
+        paragraph(
+                findings.basis(comparison.pays().stream().map(pay -> pay.offer().currency())));
         if (!comparison.isComparable()) {
             paragraph("To rank them, add an exchange rate, such as --rate EUR=1.08.");
         }
@@ -53,8 +54,7 @@ final class ComparisonText {
     private void asks(Pay less) {
         Findings.Advice advice = findings.advice(less);
         paragraph(advice.goal() + ", ask " + findings.name(less) + " " + advice.how() + ":");
-        advice.asks()
-                .forEach(each -> out.println("  " + Text.padded(each.amount(), 12) + each.where()));
+        advice.asks().forEach(each -> out.println("  " + Text.padded(each.amount(), 12) + each.where()));
         Text.wrapped(advice.why(), Terminal.WIDTH).forEach(out::println);
     }
 
@@ -81,15 +81,11 @@ final class ComparisonText {
         }
         out.println(head.append(Text.right("Average", YEAR_WIDTH + 1)));
         for (Pay pay : comparison.pays()) {
-            var row =
-                    new StringBuilder(
-                            Text.padded(Text.cut(findings.name(pay), NAME_WIDTH - 1), NAME_WIDTH));
+            var row = new StringBuilder(Text.padded(Text.cut(findings.name(pay), NAME_WIDTH - 1), NAME_WIDTH));
             pay.years().stream()
                     .limit(shown)
-                    .forEach(year ->
-                            row.append(Text.right(Findings.amount(pay, year.total()), YEAR_WIDTH)));
-            out.println(
-                    row.append(Text.right(Findings.amount(pay, pay.average()), YEAR_WIDTH + 1)));
+                    .forEach(year -> row.append(Text.right(Findings.amount(pay, year.total()), YEAR_WIDTH)));
+            out.println(row.append(Text.right(Findings.amount(pay, pay.average()), YEAR_WIDTH + 1)));
         }
         if (years > shown) {
             out.println("The average covers " + years + " years. --json shows them all.");

@@ -61,16 +61,13 @@ final class Findings {
     /// @param currencies whose rates matter
     String basis(Stream<Currency> currencies) {
         List<Currency> used = currencies.distinct().toList();
-        List<String> rates =
-                used.size() == 1 ? List.of() : RateForm.words(comparison.rates(), used.stream());
+        List<String> rates = used.size() == 1 ? List.of() : RateForm.words(comparison.rates(), used.stream());
         return "Averages cover "
                 + years()
                 + ". All amounts are before taxes, which Onsite doesn't estimate."
                 + (rates.isEmpty()
                         ? ""
-                        : (rates.size() == 1 ? " Your rate: " : " Your rates: ")
-                                + String.join("; ", rates)
-                                + ".");
+                        : (rates.size() == 1 ? " Your rate: " : " Your rates: ") + String.join("; ", rates) + ".");
     }
 
     /// In one or two parts, such as `Amazon pays more,` and `but not in year one.`
@@ -80,8 +77,7 @@ final class Findings {
             String pays = name(best) + " pays " + amount(best, best.average()) + " a year";
             return isWeakStart(best)
                     ? List.of(
-                            pays + ",",
-                            "but only " + amount(best, best.first().total()) + " in year one.")
+                            pays + ",", "but only " + amount(best, best.first().total()) + " in year one.")
                     : List.of(pays + ".");
         }
         if (!comparison.isComparable()) {
@@ -90,20 +86,16 @@ final class Findings {
         if (comparison.next().isEmpty()) {
             return List.of("These offers pay the same.");
         }
-        long ties = comparison.pays().stream().filter(pay -> !comparison.isBehind(pay)).count();
+        long ties = comparison.pays().stream()
+                .filter(pay -> !comparison.isBehind(pay))
+                .count();
         if (ties > 1) {
             return List.of(
-                    comparison.ranked().stream()
-                                    .limit(ties)
-                                    .map(this::name)
-                                    .collect(Collectors.joining(" and "))
+                    comparison.ranked().stream().limit(ties).map(this::name).collect(Collectors.joining(" and "))
                             + " pay the most.");
         }
-        String more =
-                name(best) + (comparison.pays().size() == 2 ? " pays more" : " pays the most");
-        return isAlsoFirst(best)
-                ? List.of(more + ".")
-                : List.of(more + ",", "but not in year one.");
+        String more = name(best) + (comparison.pays().size() == 2 ? " pays more" : " pays the most");
+        return isAlsoFirst(best) ? List.of(more + ".") : List.of(more + ",", "but not in year one.");
     }
 
     private boolean isAlsoFirst(Pay pay) {
@@ -119,27 +111,20 @@ final class Findings {
     List<String> notes(Pay pay) {
         List<String> notes = new ArrayList<>();
         if (isWeakStart(pay)) {
-            notes.add(
-                    "Year 1 is "
-                            + amount(pay, pay.average().minus(pay.first().total()))
-                            + " below average.");
+            notes.add("Year 1 is " + amount(pay, pay.average().minus(pay.first().total())) + " below average.");
         }
         if (comparison.pays().size() > 1 && comparison.isComparable()) {
             compare(pay, notes);
         }
         pay.lastYearOfStock()
                 .ifPresent(last ->
-                        notes.add(
-                                "The stock runs out after year "
-                                        + last
-                                        + ". If they renew it, add a refresher."));
+                        notes.add("The stock runs out after year " + last + ". If they renew it, add a refresher."));
         if (pay.later().cents() > 0) {
-            notes.add(
-                    "Another "
-                            + amount(pay, pay.later())
-                            + " comes after year "
-                            + pay.years().size()
-                            + " and isn't counted.");
+            notes.add("Another "
+                    + amount(pay, pay.later())
+                    + " comes after year "
+                    + pay.years().size()
+                    + " and isn't counted.");
         }
         pay.offer().options().ifPresent(options -> notes.add(hope(pay, options)));
         return notes;
@@ -148,36 +133,33 @@ final class Findings {
     private void compare(Pay pay, List<String> notes) {
         Currency base = comparison.rates().base();
         if (!comparison.isInOneCurrency() && !pay.offer().currency().equals(base)) {
-            notes.add(
-                    "At your rate, it averages "
-                            + Amounts.words(Money.of(comparison.worth(pay, pay.average())), base)
-                            + " a year.");
+            notes.add("At your rate, it averages "
+                    + Amounts.words(Money.of(comparison.worth(pay, pay.average())), base)
+                    + " a year.");
         }
         Pay first = comparison.bestFirstYear();
         if (isAlsoFirst(pay)) {
             notes.add("Best first year.");
         } else if (!comparison.isBehind(pay)) {
-            notes.add(
-                    "To match "
-                            + name(first)
-                            + " in year 1, ask for "
-                            + amount(
-                                    pay,
-                                    comparison
-                                            .convert(first.first().total(), first, pay)
-                                            .minus(pay.first().total()))
-                            + " more in sign-on.");
+            notes.add("To match "
+                    + name(first)
+                    + " in year 1, ask for "
+                    + amount(
+                            pay,
+                            comparison
+                                    .convert(first.first().total(), first, pay)
+                                    .minus(pay.first().total()))
+                    + " more in sign-on.");
         }
         Gap gap = comparison.gap(pay);
         if (comparison.isBehind(pay)) {
-            notes.add(
-                    "Over "
-                            + years()
-                            + ", "
-                            + amount(pay, gap.total())
-                            + " less than "
-                            + name(comparison.best())
-                            + ".");
+            notes.add("Over "
+                    + years()
+                    + ", "
+                    + amount(pay, gap.total())
+                    + " less than "
+                    + name(comparison.best())
+                    + ".");
         }
     }
 
@@ -203,7 +185,8 @@ final class Findings {
         List<Ask> asks = new ArrayList<>();
         // Startup stock may never be worth anything, just like the options.
         gap.stock()
-                .filter(_ -> less.offer().options().isEmpty() || !less.offer().grants().isEmpty())
+                .filter(_ -> less.offer().options().isEmpty()
+                        || !less.offer().grants().isEmpty())
                 .ifPresent(stock -> asks.add(new Ask(more(less, stock), "in stock")));
         asks.add(new Ask(more(less, gap.base()), "in base pay per year"));
         asks.add(new Ask(more(less, gap.signOn()), "in sign-on"));
@@ -225,18 +208,16 @@ final class Findings {
         Money stock = offer.stock().cents() == 0 ? Money.ZERO : gap.stock().orElse(Money.ZERO);
         Raise raise = Raise.toward(gap, offer);
         List<Ask> mix = new ArrayList<>();
-        BiConsumer<Money, String> add =
-                (money, where) -> {
-                    if (money.cents() > 0) {
-                        mix.add(new Ask(more(less, money), where));
-                    }
-                };
+        BiConsumer<Money, String> add = (money, where) -> {
+            if (money.cents() > 0) {
+                mix.add(new Ask(more(less, money), where));
+            }
+        };
         add.accept(raise.stock(), "in stock");
         add.accept(raise.base(), "in base pay per year");
         add.accept(raise.signOn(), "in sign-on");
         if (mix.isEmpty()
-                || new Raise(gap.base(), stock, gap.signOn())
-                        .isWithin(Raise.limit(offer.base(), offer.stock()))) {
+                || new Raise(gap.base(), stock, gap.signOn()).isWithin(Raise.limit(offer.base(), offer.stock()))) {
             return new Advice(
                     "To match " + best,
                     "for any one of these",
@@ -245,17 +226,12 @@ final class Findings {
         }
         return new Advice(
                 (raise.closes(gap) ? "To match " : "To get closer to ") + best,
-                mix.size() == 1
-                        ? "for this"
-                        : mix.size() == 2 ? "for both of these" : "for all of these",
+                mix.size() == 1 ? "for this" : mix.size() == 2 ? "for both of these" : "for all of these",
                 mix,
                 asks(less).stream()
                         .map(ask -> ask.amount() + " " + ask.where())
-                        .collect(
-                                Collectors.joining(
-                                        ", or ",
-                                        "To match " + best + " with one item alone, you'd need ",
-                                        ".")));
+                        .collect(Collectors.joining(
+                                ", or ", "To match " + best + " with one item alone, you'd need ", ".")));
     }
 
     private static String more(Pay pay, Money money) {

@@ -14,14 +14,13 @@ final class Fit {
     /// @param id of the fields `weight-ID` and `rate-ID-OFFER`
     public record Criterion(String id, String name) {}
 
-    static final List<Criterion> CRITERIA =
-            List.of(
-                    new Criterion("work", "The work itself"),
-                    new Criterion("team", "Team and manager"),
-                    new Criterion("growth", "Growth"),
-                    new Criterion("hours", "Hours and flexibility"),
-                    new Criterion("commute", "Commute or remote"),
-                    new Criterion("stability", "Stability"));
+    static final List<Criterion> CRITERIA = List.of(
+            new Criterion("work", "The work itself"),
+            new Criterion("team", "Team and manager"),
+            new Criterion("growth", "Growth"),
+            new Criterion("hours", "Hours and flexibility"),
+            new Criterion("commute", "Commute or remote"),
+            new Criterion("stability", "Stability"));
 
     private static final int USUAL_WEIGHT = 3;
 

@@ -38,10 +38,8 @@ final class OfferColumns {
 
     /// An offer on its own.
     static Column alone(String id, Offer offer) {
-        Comparison comparison =
-                Comparison.of(List.of(offer), Pay.YEARS, BigDecimal.valueOf(100), Rates.NONE);
-        return new OfferColumns(comparison, new Findings(comparison))
-                .column(id, comparison.best(), Optional.empty());
+        Comparison comparison = Comparison.of(List.of(offer), Pay.YEARS, BigDecimal.valueOf(100), Rates.NONE);
+        return new OfferColumns(comparison, new Findings(comparison)).column(id, comparison.best(), Optional.empty());
     }
 
     private int width() {
@@ -53,16 +51,13 @@ final class OfferColumns {
         boolean weak = Findings.isWeakStart(pay);
         List<Bar> bars = new ArrayList<>();
         for (YearOfPay year : pay.years()) {
-            bars.add(
-                    new Bar(
-                            STEP * bars.size(),
-                            height(pay, year.cash().plus(year.benefits())),
-                            height(pay, year.equity()),
-                            weak && year.year() == 1
-                                    ? height(pay, pay.average().minus(year.total())) - 4
-                                    : 0,
-                            Findings.amount(pay, rounded(year.total())),
-                            year.year() == 1 ? "Year 1" : String.valueOf(year.year())));
+            bars.add(new Bar(
+                    STEP * bars.size(),
+                    height(pay, year.cash().plus(year.benefits())),
+                    height(pay, year.equity()),
+                    weak && year.year() == 1 ? height(pay, pay.average().minus(year.total())) - 4 : 0,
+                    Findings.amount(pay, rounded(year.total())),
+                    year.year() == 1 ? "Year 1" : String.valueOf(year.year())));
         }
         return new Column(
                 id,
@@ -82,9 +77,7 @@ final class OfferColumns {
 
     private int share(Pay pay) {
         double best = worth(comparison.best(), comparison.best().average());
-        return comparison.isComparable() && best > 0
-                ? (int) Math.round(100 * worth(pay, pay.average()) / best)
-                : 0;
+        return comparison.isComparable() && best > 0 ? (int) Math.round(100 * worth(pay, pay.average()) / best) : 0;
     }
 
     private double worth(Pay pay, Money money) {
@@ -93,9 +86,7 @@ final class OfferColumns {
 
     /// Only three digits fit below a bar.
     private static Money rounded(Money money) {
-        return money.cents() < 100 * THOUSAND
-                ? money
-                : new Money((money.cents() + THOUSAND / 2) / THOUSAND * THOUSAND);
+        return money.cents() < 100 * THOUSAND ? money : new Money((money.cents() + THOUSAND / 2) / THOUSAND * THOUSAND);
     }
 
     /// Empty if a rate is missing.
@@ -111,10 +102,7 @@ final class OfferColumns {
         limit.ifPresent(least -> {
             Optional<Boolean> isBelow = isBelow(pay, least);
             if (isBelow.isEmpty()) {
-                notes.add(
-                        "Set an exchange rate to check this against your limit of "
-                                + least.words()
-                                + ".");
+                notes.add("Set an exchange rate to check this against your limit of " + least.words() + ".");
             } else if (isBelow.get()) {
                 notes.add("Below your limit of " + least.words() + ".");
             }
@@ -123,25 +111,21 @@ final class OfferColumns {
     }
 
     private int height(Pay pay, Money money) {
-        double most =
-                comparison.pays().stream()
-                        .filter(each ->
-                                comparison.isComparable()
-                                        || each.offer().currency().equals(pay.offer().currency()))
-                        .flatMap(each ->
-                                each.years().stream().map(year -> worth(each, year.total())))
-                        .reduce(0.0, Math::max);
+        double most = comparison.pays().stream()
+                .filter(each -> comparison.isComparable()
+                        || each.offer().currency().equals(pay.offer().currency()))
+                .flatMap(each -> each.years().stream().map(year -> worth(each, year.total())))
+                .reduce(0.0, Math::max);
         return most == 0 ? 0 : (int) Math.round(HEIGHT_MAX * worth(pay, money) / most);
     }
 
     private static String words(Pay pay) {
         return pay.years().stream()
-                        .map(year ->
-                                "Year %s: %s, of which %s is stock"
-                                        .formatted(
-                                                year.year(),
-                                                Findings.amount(pay, year.total()),
-                                                Findings.amount(pay, year.equity())))
+                        .map(year -> "Year %s: %s, of which %s is stock"
+                                .formatted(
+                                        year.year(),
+                                        Findings.amount(pay, year.total()),
+                                        Findings.amount(pay, year.equity())))
                         .collect(Collectors.joining(". ", "", ". "))
                 + "Average: "
                 + Findings.amount(pay, pay.average())
@@ -151,43 +135,32 @@ final class OfferColumns {
     private static List<Fact> facts(Offer offer) {
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("Base", amount(offer, offer.base())));
-        facts.add(
-                new Fact(
-                        "Bonus",
-                        offer.fixedBonus().cents() > 0
-                                ? amount(offer, offer.fixedBonus())
-                                : percent(offer.bonusPercent())));
-        facts.add(
-                new Fact(
-                        "Sign-on",
-                        offer.signOn().isEmpty()
-                                ? "None"
-                                : offer.signOn().stream()
-                                        .map(each -> amount(offer, each))
-                                        .collect(Collectors.joining(" + "))));
+        facts.add(new Fact(
+                "Bonus",
+                offer.fixedBonus().cents() > 0 ? amount(offer, offer.fixedBonus()) : percent(offer.bonusPercent())));
+        facts.add(new Fact(
+                "Sign-on",
+                offer.signOn().isEmpty()
+                        ? "None"
+                        : offer.signOn().stream()
+                                .map(each -> amount(offer, each))
+                                .collect(Collectors.joining(" + "))));
         if (offer.benefitsPerYear().cents() > 0) {
             facts.add(new Fact("Benefits", amount(offer, offer.benefitsPerYear())));
         }
-        offer.grants().stream()
-                .filter(grant -> grant.afterMonths() == 0)
-                .forEach(grant -> {
-                    facts.add(new Fact("Stock", amount(offer, grant.stock().value())));
-                    facts.add(new Fact("Vesting", schedule(grant)));
-                });
+        offer.grants().stream().filter(grant -> grant.afterMonths() == 0).forEach(grant -> {
+            facts.add(new Fact("Stock", amount(offer, grant.stock().value())));
+            facts.add(new Fact("Vesting", schedule(grant)));
+        });
         offer.grants().stream()
                 .filter(grant -> grant.afterMonths() > 0)
                 .findFirst()
-                .ifPresent(grant ->
-                        facts.add(new Fact("Refresher", amount(offer, grant.stock().value()))));
-        offer.options()
-                .ifPresent(options -> {
-                    facts.add(
-                            new Fact(
-                                    "Options",
-                                    String.format(Locale.ROOT, "%,d", options.shares())));
-                    facts.add(
-                            new Fact("Strike", Amounts.price(options.strike(), offer.currency())));
-                });
+                .ifPresent(grant -> facts.add(
+                        new Fact("Refresher", amount(offer, grant.stock().value()))));
+        offer.options().ifPresent(options -> {
+            facts.add(new Fact("Options", String.format(Locale.ROOT, "%,d", options.shares())));
+            facts.add(new Fact("Strike", Amounts.price(options.strike(), offer.currency())));
+        });
         return facts;
     }
 
@@ -197,8 +170,7 @@ final class OfferColumns {
         }
         return grant.schedule().stream().distinct().count() == 1
                 ? percent(grant.schedule().getFirst()) + " a year"
-                : grant.schedule().stream().map(Amounts::plain).collect(Collectors.joining("/"))
-                        + "%";
+                : grant.schedule().stream().map(Amounts::plain).collect(Collectors.joining("/")) + "%";
     }
 
     private static String percent(BigDecimal percent) {

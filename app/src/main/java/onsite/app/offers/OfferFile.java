@@ -43,20 +43,16 @@ record OfferFile(
     record Equity(List<Award> grants) {
         /// Where the first grant vests within a year, so do the refreshers.
         List<Grant> all() {
-            List<BigDecimal> refresher =
-                    grants.stream()
-                            .filter(award -> award.afterMonths().count() == 0)
-                            .findFirst()
-                            .map(award -> award.percents(FOUR_YEARS))
-                            .filter(schedule -> schedule.size() == 1)
-                            .orElse(FOUR_YEARS);
+            List<BigDecimal> refresher = grants.stream()
+                    .filter(award -> award.afterMonths().count() == 0)
+                    .findFirst()
+                    .map(award -> award.percents(FOUR_YEARS))
+                    .filter(schedule -> schedule.size() == 1)
+                    .orElse(FOUR_YEARS);
             return grants.stream()
-                    .map(award ->
-                            award.grant(
-                                    award.afterMonths().count() > 0 && award.cliff() <= 12
-                                            ? refresher
-                                            : FOUR_YEARS,
-                                    award.cliff()))
+                    .map(award -> award.grant(
+                            award.afterMonths().count() > 0 && award.cliff() <= 12 ? refresher : FOUR_YEARS,
+                            award.cliff()))
                     .toList();
         }
     }
@@ -71,8 +67,7 @@ record OfferFile(
             Months afterMonths) {
         Award {
             if (value.isEmpty() && (shares.isEmpty() || price.isEmpty())) {
-                throw new IllegalArgumentException(
-                        "value is missing: write value: 280K, or both shares and price");
+                throw new IllegalArgumentException("value is missing: write value: 280K, or both shares and price");
             }
             if (value.isEmpty()
                     && price.get()
@@ -80,8 +75,7 @@ record OfferFile(
                                     .multiply(BigDecimal.valueOf(shares.get()))
                                     .compareTo(GRANT_MAX)
                             > 0) {
-                throw new IllegalArgumentException(
-                        "no grant is worth that much: enter the price of one share");
+                throw new IllegalArgumentException("no grant is worth that much: enter the price of one share");
             }
         }
 
@@ -96,9 +90,8 @@ record OfferFile(
         Grant grant(List<BigDecimal> usualSchedule, int cliff) {
             return new Grant(
                     value.<Stock>map(Stock.Value::new)
-                            .orElseGet(() ->
-                                    new Stock.Shares(
-                                            shares.orElseThrow(), price.orElseThrow().number())),
+                            .orElseGet(() -> new Stock.Shares(
+                                    shares.orElseThrow(), price.orElseThrow().number())),
                     percents(usualSchedule),
                     cliff,
                     frequency,
@@ -109,8 +102,7 @@ record OfferFile(
         void check(Lines at) {
             at.of(this, "schedule")
                     .built(() -> grant(FOUR_YEARS, 0))
-                    .ifPresent(_ ->
-                            at.of(this, "cliffMonths").built(() -> grant(FOUR_YEARS, cliff())));
+                    .ifPresent(_ -> at.of(this, "cliffMonths").built(() -> grant(FOUR_YEARS, cliff())));
         }
     }
 
@@ -163,11 +155,8 @@ record OfferFile(
     /// @return empty if there is any mistake; all of them are reported
     static Optional<Offer> read(String text, OfferValues values, Mistakes mistakes) {
         // In {value: 280,000}, YAML sees the key 000.
-        Mistakes explained =
-                (line, sentence) ->
-                        mistakes.at(
-                                line,
-                                sentence.matches("'[0-9][^']*' is not a key.*") ? SPLIT : sentence);
+        Mistakes explained = (line, sentence) ->
+                mistakes.at(line, sentence.matches("'[0-9][^']*' is not a key.*") ? SPLIT : sentence);
         return values.teach(new Binder(explained))
                 .lenient("an offer")
                 .example("company", "Acme")
@@ -206,8 +195,7 @@ record OfferFile(
             boolean splitsDecimal =
                     years.get(year - 1).emptiableText().orElse("").matches("[^0-9]*[1-9][0-9]{0,2}")
                             && each.emptiableText().orElse("").matches("[0-9]{1,2} ?[kKmM].*");
-            if (each.line() == years.get(year - 1).line()
-                    && ((isRest && followsLittle) || splitsDecimal)) {
+            if (each.line() == years.get(year - 1).line() && ((isRest && followsLittle) || splitsDecimal)) {
                 each.mistake(SPLIT);
                 return;
             }

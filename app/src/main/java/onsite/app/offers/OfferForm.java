@@ -26,8 +26,7 @@ public final class OfferForm extends Form {
 
     static final int CHARACTERS_MAX = 200;
 
-    private static final String PAY =
-            """
+    private static final String PAY = """
             company: <company>
             level: <level>
             currency: <currency>
@@ -49,14 +48,11 @@ public final class OfferForm extends Form {
             """;
 
     /// Enough for ten years. Pay doesn't count what vests later.
-    private static final String REFRESHERS =
-            IntStream.rangeClosed(1, 9)
-                    .mapToObj(
-                            year -> "    - {afterMonths: " + 12 * year + ", value: <refresher>}\n")
-                    .collect(Collectors.joining());
+    private static final String REFRESHERS = IntStream.rangeClosed(1, 9)
+            .mapToObj(year -> "    - {afterMonths: " + 12 * year + ", value: <refresher>}\n")
+            .collect(Collectors.joining());
 
-    private static final String OPTIONS =
-            """
+    private static final String OPTIONS = """
             options:
               shares: <options>
               strike: <strike>
@@ -73,7 +69,8 @@ public final class OfferForm extends Form {
             """;
 
     private static final Pattern FIELD = Pattern.compile("<([a-z0-9-]+)>");
-    private static final List<String> FILE = (PAY + REFRESHERS + OPTIONS).lines().toList();
+    private static final List<String> FILE =
+            (PAY + REFRESHERS + OPTIONS).lines().toList();
     static final List<String> FIELDS = fields(String.join("\n", FILE));
 
     private static final String NUMBER = "[0-9]+(\\.[0-9]+)?[KMBkmb%]?";
@@ -83,8 +80,7 @@ public final class OfferForm extends Form {
             ";|(?<![0-9]),|,(?![0-9])|,(?=[0-9]{4})|(?<=[KMBkmb] [0-9.]{1,5}),(?=[0-9.]+[KMBkmb])";
 
     private static final Pattern EXIT =
-            Pattern.compile(
-                    "(.*?[0-9].*?)(?: at| with|:| =)? \\(?([0-9.,]+ ?%|100|[0-9]{1,2}(?:\\.[0-9]+)?)\\)?");
+            Pattern.compile("(.*?[0-9].*?)(?: at| with|:| =)? \\(?([0-9.,]+ ?%|100|[0-9]{1,2}(?:\\.[0-9]+)?)\\)?");
 
     private final List<String> lines = new ArrayList<>();
     private final List<String> fieldOfLine = new ArrayList<>();
@@ -95,13 +91,9 @@ public final class OfferForm extends Form {
         write(new HashMap<>(fields));
         checkRounds();
         var values = new OfferValues(yaml(), OfferValues.Source.FORM);
-        offer =
-                lines.isEmpty()
-                        ? Optional.empty()
-                        : OfferFile.read(
-                                yaml(),
-                                values,
-                                (line, sentence) -> complain(line, sentence, values));
+        offer = lines.isEmpty()
+                ? Optional.empty()
+                : OfferFile.read(yaml(), values, (line, sentence) -> complain(line, sentence, values));
         require("company", "Enter the name of the company.");
         require("base", "Enter the base salary per year.");
         if (has("shares") || has("price")) {
@@ -120,7 +112,11 @@ public final class OfferForm extends Form {
     }
 
     private static List<String> fields(String file) {
-        return FIELD.matcher(file).results().map(field -> field.group(1)).distinct().toList();
+        return FIELD.matcher(file)
+                .results()
+                .map(field -> field.group(1))
+                .distinct()
+                .toList();
     }
 
     private boolean hasGrant() {
@@ -135,16 +131,16 @@ public final class OfferForm extends Form {
     /// The offer that was saved with these fields. An older version may have saved what this one
     /// would ask about; the offer then keeps its meaning, and the form has complaints.
     Optional<Offer> saved() {
-        return offer.or(() ->
-                OfferFile.read(
-                        yaml(),
-                        new OfferValues(yaml(), OfferValues.Source.OLD_FORM),
-                        (_, _) -> {}));
+        return offer.or(
+                () -> OfferFile.read(yaml(), new OfferValues(yaml(), OfferValues.Source.OLD_FORM), (_, _) -> {}));
     }
 
     /// The first complaint, if any.
     Optional<String> doubt() {
-        return FIELDS.stream().map(this::complaint).filter(each -> !each.isEmpty()).findFirst();
+        return FIELDS.stream()
+                .map(this::complaint)
+                .filter(each -> !each.isEmpty())
+                .findFirst();
     }
 
     private void checkRounds() {
@@ -154,9 +150,7 @@ public final class OfferForm extends Form {
             accept(
                     "dilution",
                     Reading.ask(
-                            "Does the comma in "
-                                    + rounds
-                                    + " start the decimals, or the next round?",
+                            "Does the comma in " + rounds + " start the decimals, or the next round?",
                             Choice.of(rounds.replaceAll(comma, ".")),
                             Choice.of(rounds.replaceAll(comma, ", "))));
         }
@@ -178,16 +172,11 @@ public final class OfferForm extends Form {
 
     /// In a list, an answer replaces only the number that it's about.
     private void ask(String field, OfferValues.Asked asked) {
-        Matcher number =
-                Pattern.compile("(?<![0-9.])" + Pattern.quote(asked.about()) + "(?![0-9.%A-Za-z])")
-                        .matcher(value(field));
-        List<Choice> choices =
-                asked.question().choices().stream()
-                        .map(each ->
-                                new Choice(
-                                        each.label(),
-                                        number.replaceFirst(Matcher.quoteReplacement(each.text()))))
-                        .toList();
+        Matcher number = Pattern.compile("(?<![0-9.])" + Pattern.quote(asked.about()) + "(?![0-9.%A-Za-z])")
+                .matcher(value(field));
+        List<Choice> choices = asked.question().choices().stream()
+                .map(each -> new Choice(each.label(), number.replaceFirst(Matcher.quoteReplacement(each.text()))))
+                .toList();
         accept(field, new Reading.Question<>(asked.question().sentence(), choices));
     }
 
@@ -221,15 +210,15 @@ public final class OfferForm extends Form {
     private static String yaml(String field, String typed) {
         return switch (field) {
             case "schedule", "dilution" ->
-                    list(
-                            typed.replaceAll("\\h*(%|percent)", "%"),
-                            // In 12,5/37,5/25/25, the commas start decimals.
-                            field.equals("schedule")
-                                            && typed.matches(".*[/;].*")
-                                            && typed.matches(".*[0-9],[0-9]([^0-9].*)?")
-                                    ? "[\\h/;]+"
-                                    : "(?:[\\h/,;]|(?<=[0-9%])[-–])+",
-                            OfferForm::quoted);
+                list(
+                        typed.replaceAll("\\h*(%|percent)", "%"),
+                        // In 12,5/37,5/25/25, the commas start decimals.
+                        field.equals("schedule")
+                                        && typed.matches(".*[/;].*")
+                                        && typed.matches(".*[0-9],[0-9]([^0-9].*)?")
+                                ? "[\\h/;]+"
+                                : "(?:[\\h/,;]|(?<=[0-9%])[-–])+",
+                        OfferForm::quoted);
             case "exits" -> list(typed, BETWEEN_EXITS, OfferForm::exit);
             default -> quoted(typed);
         };

@@ -50,8 +50,7 @@ public final class OfferPages implements Routes {
         compare(visit, context, page, page.rateForm());
     }
 
-    private void compare(
-            Visit visit, Context context, ComparisonPage page, Optional<RateForm> rates) {
+    private void compare(Visit visit, Context context, ComparisonPage page, Optional<RateForm> rates) {
         OffersView view = page.view(context, rates, removed(visit, context));
         house.show(context, "offers/offers", "Offers", Chrome.Section.JOBS, view);
     }
@@ -75,9 +74,8 @@ public final class OfferPages implements Routes {
         return Optional.ofNullable(context.queryParam("removed"))
                 .flatMap(offers(visit)::find)
                 .filter(Entry::removed)
-                .map(entry ->
-                        new OffersView.Removed(
-                                entry.id(), new OfferForm(entry.body().fields()).value("company")));
+                .map(entry -> new OffersView.Removed(
+                        entry.id(), new OfferForm(entry.body().fields()).value("company")));
     }
 
     /// Other pages may name the company.
@@ -96,13 +94,7 @@ public final class OfferPages implements Routes {
 
     /// @param complains whether to show what's wrong
     /// @param outdated whether another version was saved in the meantime
-    private void form(
-            Visit visit,
-            Context context,
-            String id,
-            OfferForm form,
-            boolean complains,
-            boolean outdated) {
+    private void form(Visit visit, Context context, String id, OfferForm form, boolean complains, boolean outdated) {
         String company = form.value("company");
         String title = id.isEmpty() ? "Add an offer" : company.isEmpty() ? "Edit offer" : company;
         house.show(
@@ -129,8 +121,7 @@ public final class OfferPages implements Routes {
     }
 
     private void save(Visit visit, Context context, String id) {
-        Map<String, String> fields =
-                Forms.typed(context, OfferForm.FIELDS, OfferForm.CHARACTERS_MAX);
+        Map<String, String> fields = Forms.typed(context, OfferForm.FIELDS, OfferForm.CHARACTERS_MAX);
         var form = new OfferForm(fields);
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);

@@ -58,14 +58,11 @@ final class OfferValues {
         Function<String, Optional<String>> value =
                 key -> Optional.ofNullable(keys.get(key)).flatMap(YamlValue::emptiableText);
         this.source = source;
-        this.known =
-                value.apply("currency")
-                        .flatMap(code -> Typed.currency(code).found())
-                        .or(() ->
-                                value.apply("base")
-                                        .flatMap(base ->
-                                                Typed.yearly(base, Optional.empty()).found())
-                                        .flatMap(Amount::currency));
+        this.known = value.apply("currency")
+                .flatMap(code -> Typed.currency(code).found())
+                .or(() -> value.apply("base")
+                        .flatMap(base -> Typed.yearly(base, Optional.empty()).found())
+                        .flatMap(Amount::currency));
     }
 
     Currency currency() {
@@ -81,58 +78,40 @@ final class OfferValues {
         return binder.form(Salary.class, text -> new Salary(money(text, Typed.salary(text, known))))
                 .form(Yearly.class, text -> new Yearly(money(text, Typed.yearly(text, known))))
                 .form(Money.class, this::total)
-                .form(
-                        Price.class,
-                        text -> new Price(number(text, inCurrency(Typed.price(text, known)))))
+                .form(Price.class, text -> new Price(number(text, inCurrency(Typed.price(text, known)))))
                 .form(Percent.class, text -> new Percent(number(text, Typed.percent(text))))
                 .form(Factor.class, text -> new Factor(number(text, Typed.factor(text))))
                 .form(
                         Long.class,
-                        text ->
-                                number(text, Typed.count(text).map(BigDecimal::valueOf))
-                                        .longValue())
+                        text -> number(text, Typed.count(text).map(BigDecimal::valueOf))
+                                .longValue())
                 .form(
                         Months.class,
-                        text ->
-                                new Months(
-                                        number(text, Typed.months(text).map(BigDecimal::valueOf))
-                                                .intValue()))
+                        text -> new Months(number(text, Typed.months(text).map(BigDecimal::valueOf))
+                                .intValue()))
                 .form(Target.class, this::bonus)
                 .form(Currency.class, text -> value(text, Typed.currency(text), Optional::empty));
     }
 
     private Money total(String text) {
-        return money(
-                text,
-                source == Source.FORM ? Typed.largeSum(text, known) : Typed.money(text, known));
+        return money(text, source == Source.FORM ? Typed.largeSum(text, known) : Typed.money(text, known));
     }
 
     private Target bonus(String text) {
         Function<BigDecimal, Target> percent = number -> new Target(number, Money.ZERO);
-        Reading<Target> reading =
-                Typed.bonus(text, known)
-                        .then(bonus ->
-                                switch (bonus) {
-                                    case Bonus.Percent each ->
-                                            Reading.of(percent.apply(each.percent()));
-                                    case Bonus.Fixed each ->
-                                            each.amount()
-                                                    .in(currency())
-                                                    .map(fixed ->
-                                                            new Target(
-                                                                    BigDecimal.ZERO,
-                                                                    Money.of(fixed)));
-                                });
+        Reading<Target> reading = Typed.bonus(text, known).then(bonus -> switch (bonus) {
+            case Bonus.Percent each -> Reading.of(percent.apply(each.percent()));
+            case Bonus.Fixed each ->
+                each.amount().in(currency()).map(fixed -> new Target(BigDecimal.ZERO, Money.of(fixed)));
+        });
         // An amount in another currency never meant a percentage.
         return value(
                 text,
                 reading,
-                () ->
-                        OldNumbers.money(text)
-                                .map(number ->
-                                        number.longValue() >= 1000
-                                                ? new Target(BigDecimal.ZERO, Money.of(number))
-                                                : percent.apply(number)));
+                () -> OldNumbers.money(text)
+                        .map(number -> number.longValue() >= 1000
+                                ? new Target(BigDecimal.ZERO, Money.of(number))
+                                : percent.apply(number)));
     }
 
     private Reading<BigDecimal> inCurrency(Reading<Amount> reading) {
@@ -151,10 +130,7 @@ final class OfferValues {
         Optional<T> value = source == Source.OLD_FORM ? reading.found().or(old) : reading.found();
         String problem = reading.problem().replaceFirst("\\.$", "");
         // In a file, a comma in the suggested number could end the value.
-        int fix =
-                reading instanceof Reading.Question
-                        ? problem.lastIndexOf(" Write ")
-                        : problem.length();
+        int fix = reading instanceof Reading.Question ? problem.lastIndexOf(" Write ") : problem.length();
         String sentence = problem.substring(0, fix) + problem.substring(fix).replace(",", "");
         if (reading instanceof Reading.Question<T> question) {
             questions.put(sentence, new Asked(text, question));

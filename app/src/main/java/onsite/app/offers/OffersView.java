@@ -114,12 +114,7 @@ public record OffersView(
     /// @param id of the offer
     /// @param chance how likely the options pay nothing, in a sentence; empty without an estimate
     public record Exits(
-            String id,
-            String name,
-            List<String> years,
-            List<Payout> sales,
-            String chance,
-            String assumes) {}
+            String id, String name, List<String> years, List<Payout> sales, String chance, String assumes) {}
 
     /// @param amounts one for each of the years in [Exits]
     public record Payout(String price, List<String> amounts) {}

@@ -32,8 +32,7 @@ import onsite.exercise.interview.Span;
 /// What companies pay, the candidate's own data points, and their private numbers.
 public final class PayPages implements Routes {
     private static final Currency DOLLARS = Currency.getInstance("USD");
-    private static final List<String> POINT =
-            List.of("company", "level", "place", "total", "source");
+    private static final List<String> POINT = List.of("company", "level", "place", "total", "source");
     public static final List<String> PRIVATE = List.of("goal", "limit", "currency");
 
     private final House house;
@@ -67,21 +66,18 @@ public final class PayPages implements Routes {
 
     private void show(Visit visit, Context context, Form form) {
         Optional<PayTable> table = PayTable.read(house.content().root());
-        int place =
-                table.map(PayTable::places).orElse(List.of()).stream()
-                        .map(PayTable.Place::name)
-                        .toList()
-                        .indexOf(context.queryParam("place"));
-        var view =
-                new PayView(
-                        table.flatMap(found -> headline(found, Math.max(0, place)))
-                                .orElse("What companies pay"),
-                        table,
-                        Math.max(0, place),
-                        table.map(found -> rows(found, Math.max(0, place))).orElse(List.of()),
-                        points(visit).current().stream().map(PayPages::point).toList(),
-                        form,
-                        Wishes.of(visit.journal()));
+        int place = table.map(PayTable::places).orElse(List.of()).stream()
+                .map(PayTable.Place::name)
+                .toList()
+                .indexOf(context.queryParam("place"));
+        var view = new PayView(
+                table.flatMap(found -> headline(found, Math.max(0, place))).orElse("What companies pay"),
+                table,
+                Math.max(0, place),
+                table.map(found -> rows(found, Math.max(0, place))).orElse(List.of()),
+                points(visit).current().stream().map(PayPages::point).toList(),
+                form,
+                Wishes.of(visit.journal()));
         house.show(context, "offers/pay", "What companies pay", Chrome.Section.JOBS, view);
     }
 
@@ -92,35 +88,30 @@ public final class PayPages implements Routes {
         }
         int level = table.levels().size() / 2;
         Span percent = table.places().get(place).percent();
-        var pay =
-                table.companies().stream()
-                        .mapToInt(each -> each.pay().get(level))
-                        .summaryStatistics();
-        return Optional.of(
-                "%s roles pay %s to %s."
-                        .formatted(
-                                table.levels().get(level),
-                                rounded(pay.getMin() * percent.least()),
-                                rounded(pay.getMax() * percent.most())));
+        var pay = table.companies().stream()
+                .mapToInt(each -> each.pay().get(level))
+                .summaryStatistics();
+        return Optional.of("%s roles pay %s to %s."
+                .formatted(
+                        table.levels().get(level),
+                        rounded(pay.getMin() * percent.least()),
+                        rounded(pay.getMax() * percent.most())));
     }
 
     private static List<PayView.Row> rows(PayTable table, int place) {
         Span percent = table.places().get(place).percent();
         return table.companies().stream()
-                .map(company ->
-                        new PayView.Row(
-                                company.name(),
-                                company.levels(),
-                                company.pay().stream().map(pay -> words(pay, percent)).toList()))
+                .map(company -> new PayView.Row(
+                        company.name(),
+                        company.levels(),
+                        company.pay().stream().map(pay -> words(pay, percent)).toList()))
                 .toList();
     }
 
     /// Rounded to the nearest $5K, because the numbers aren't more exact than that.
     private static String words(int thousands, Span percent) {
         String least = rounded(thousands * percent.least());
-        return percent.least() == percent.most()
-                ? least
-                : least + "–" + rounded(thousands * percent.most());
+        return percent.least() == percent.most() ? least : least + "–" + rounded(thousands * percent.most());
     }
 
     private static String rounded(int thousandPercents) {
@@ -161,12 +152,9 @@ public final class PayPages implements Routes {
         Visit visit = house.visit(context);
         Form form = Wishes.changed(Wishes.of(visit.journal()), context, PRIVATE);
         Currency currency =
-                form.read("currency", Typed::currency)
-                        .orElseGet(() -> Wishes.currency(wishes(visit), List.of()));
-        Optional<Amount> goal =
-                form.read("goal", text -> Typed.salary(text, Optional.of(currency)));
-        Optional<Amount> limit =
-                form.read("limit", text -> Typed.salary(text, Optional.of(currency)));
+                form.read("currency", Typed::currency).orElseGet(() -> Wishes.currency(wishes(visit), List.of()));
+        Optional<Amount> goal = form.read("goal", text -> Typed.salary(text, Optional.of(currency)));
+        Optional<Amount> limit = form.read("limit", text -> Typed.salary(text, Optional.of(currency)));
         if (goal.isPresent() && limit.isPresent()) {
             askForCurrency(form, "goal", goal.get(), limit.get(), currency);
             askForCurrency(form, "limit", limit.get(), goal.get(), currency);
@@ -180,16 +168,14 @@ public final class PayPages implements Routes {
     }
 
     /// Whoever names a currency in one number may well mean it for both.
-    private static void askForCurrency(
-            Form form, String field, Amount amount, Amount other, Currency usual) {
+    private static void askForCurrency(Form form, String field, Amount amount, Amount other, Currency usual) {
         Currency named = other.currency().orElse(usual);
         if (amount.currency().isEmpty() && !named.equals(usual)) {
             String text = form.value(field);
             form.accept(
                     field,
                     Reading.ask(
-                            "Is %s in %s, like your other number, or in %s?"
-                                    .formatted(text, named, usual),
+                            "Is %s in %s, like your other number, or in %s?".formatted(text, named, usual),
                             Reading.Choice.of(text + " " + named),
                             Reading.Choice.of(text + " " + usual)));
         }

@@ -35,7 +35,8 @@ public record PayTable(
             return List.of(
                     thousands(base.least(), base.most()),
                     bonus.map(each -> each.least() + "–" + each.most() + "%").orElse("–"),
-                    stock.map(each -> thousands(each.least() / 4.0, each.most() / 4.0)).orElse("–"),
+                    stock.map(each -> thousands(each.least() / 4.0, each.most() / 4.0))
+                            .orElse("–"),
                     thousands(
                             base.least() * (1 + percent.least() / 100.0) + grant.least() / 4.0,
                             base.most() * (1 + percent.most() / 100.0) + grant.most() / 4.0));
@@ -58,23 +59,21 @@ public record PayTable(
         return ContentFile.read(
                         content,
                         "compensation.yaml",
-                        (binder, text) ->
-                                binder.range("year", 2000, 2199)
-                                        .range("pay", 1, 100_000)
-                                        .range("percent", 1, 1000)
-                                        .usual("senior", List.of())
-                                        .usual("vesting", List.of())
-                                        .usual("startups", List.of())
-                                        .check(PayTable.class, PayTable::requireAllLevels)
-                                        .read(text, PayTable.class))
+                        (binder, text) -> binder.range("year", 2000, 2199)
+                                .range("pay", 1, 100_000)
+                                .range("percent", 1, 1000)
+                                .usual("senior", List.of())
+                                .usual("vesting", List.of())
+                                .usual("startups", List.of())
+                                .check(PayTable.class, PayTable::requireAllLevels)
+                                .read(text, PayTable.class))
                 .flatMap(table -> table);
     }
 
     private static void requireAllLevels(PayTable table, Lines at) {
         for (Company company : table.companies()) {
             if (company.pay().size() != table.levels().size()) {
-                at.of(company, "pay")
-                        .mistake("pay needs " + table.levels().size() + " numbers, one per level");
+                at.of(company, "pay").mistake("pay needs " + table.levels().size() + " numbers, one per level");
             }
         }
     }

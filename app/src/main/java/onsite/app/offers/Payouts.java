@@ -30,16 +30,18 @@ final class Payouts {
     private Exits exits(String id, String name) {
         Outlook outlook = Outlook.of(options);
         int all = options.vestingYears();
-        List<Integer> years = Stream.of(1, 2, all).filter(each -> each <= all).distinct().toList();
+        List<Integer> years =
+                Stream.of(1, 2, all).filter(each -> each <= all).distinct().toList();
         return new Exits(
                 id,
                 name,
-                years.stream().map(each -> "After " + Words.count(each, "year", "years")).toList(),
+                years.stream()
+                        .map(each -> "After " + Words.count(each, "year", "years"))
+                        .toList(),
                 outlook.sales().stream()
-                        .map(sale ->
-                                new OffersView.Payout(
-                                        words(sale.price()),
-                                        years.stream().map(each -> payout(sale, each)).toList()))
+                        .map(sale -> new OffersView.Payout(
+                                words(sale.price()),
+                                years.stream().map(each -> payout(sale, each)).toList()))
                         .toList(),
                 outlook.nothingPercent()
                         .map(nothing ->
@@ -47,9 +49,7 @@ final class Payouts {
                                         .formatted(
                                                 Amounts.plain(nothing),
                                                 words(outlook.expected()),
-                                                options.lacksInvestors()
-                                                        ? ", going by the lower amounts"
-                                                        : ""))
+                                                options.lacksInvestors() ? ", going by the lower amounts" : ""))
                         .orElse(""),
                 vesting() + " " + assumes() + investors());
     }
@@ -63,16 +63,13 @@ final class Payouts {
     private String vesting() {
         return "Only vested options count. Yours vest over "
                 + Words.count(options.vestingYears(), "year", "years")
-                + (options.cliffMonths() == 0
-                        ? "."
-                        : ", and none before month " + options.cliffMonths() + ".");
+                + (options.cliffMonths() == 0 ? "." : ", and none before month " + options.cliffMonths() + ".");
     }
 
     private String assumes() {
-        String rounds =
-                options.dilution().stream()
-                        .map(each -> Amounts.plain(each) + "%")
-                        .collect(Collectors.joining(", then "));
+        String rounds = options.dilution().stream()
+                .map(each -> Amounts.plain(each) + "%")
+                .collect(Collectors.joining(", then "));
         return "Amounts are after the strike price and before taxes, assuming "
                 + Amounts.count(options.fullyDilutedShares())
                 + " shares and "

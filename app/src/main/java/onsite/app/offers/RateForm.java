@@ -24,8 +24,7 @@ import onsite.career.typed.Typed;
 /// @param saved all wishes, as they were last saved
 public record RateForm(Currency base, List<Currency> others, Form form, Map<String, String> saved) {
     private static final String BASE = "fx-base";
-    private static final DateTimeFormatter DATE =
-            DateTimeFormatter.ofPattern("MMM d, uuuu", Locale.US);
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("MMM d, uuuu", Locale.US);
     private static final BigDecimal PRICE_MAX = BigDecimal.valueOf(100_000);
     private static final BigDecimal PRICE_MIN = new BigDecimal("0.00001");
 
@@ -36,8 +35,7 @@ public record RateForm(Currency base, List<Currency> others, Form form, Map<Stri
         if (used.stream().distinct().count() < 2) {
             return Optional.empty();
         }
-        Currency base =
-                Typed.currency(wishes.getOrDefault(BASE, "")).found().orElse(used.getFirst());
+        Currency base = Typed.currency(wishes.getOrDefault(BASE, "")).found().orElse(used.getFirst());
         List<Currency> others =
                 used.stream().distinct().filter(each -> !each.equals(base)).toList();
         return Optional.of(new RateForm(base, others, new Form(wishes), wishes));
@@ -50,17 +48,15 @@ public record RateForm(Currency base, List<Currency> others, Form form, Map<Stri
         }
         Map<Currency, Rates.Rate> rates = new HashMap<>();
         wishes.forEach((name, text) -> {
-            Optional<Currency> currency =
-                    name.matches("fx-[A-Z]{3}")
-                            ? Typed.currency(name.substring(3)).found()
-                            : Optional.empty();
-            Optional<LocalDate> on =
-                    Typed.date(wishes.getOrDefault(name + "-on", ""), LocalDate.EPOCH).found();
+            Optional<Currency> currency = name.matches("fx-[A-Z]{3}")
+                    ? Typed.currency(name.substring(3)).found()
+                    : Optional.empty();
+            Optional<LocalDate> on = Typed.date(wishes.getOrDefault(name + "-on", ""), LocalDate.EPOCH)
+                    .found();
             if (currency.isPresent() && on.isPresent()) {
                 price(text, base.get())
                         .found()
-                        .ifPresent(price ->
-                                rates.put(currency.get(), new Rates.Rate(price, on.get())));
+                        .ifPresent(price -> rates.put(currency.get(), new Rates.Rate(price, on.get())));
             }
         });
         return new Rates(base.get(), rates);
@@ -68,38 +64,28 @@ public record RateForm(Currency base, List<Currency> others, Form form, Map<Stri
 
     static Reading<BigDecimal> price(String text, Currency base) {
         return Typed.price(text, Optional.of(base))
-                .then(price ->
-                        price.currency().orElse(base).equals(base)
-                                        && price.number().compareTo(PRICE_MIN) >= 0
-                                        && price.number().compareTo(PRICE_MAX) <= 0
-                                ? Reading.of(price.number())
-                                : Reading.refuse(
-                                        "\"%s\" isn't an exchange rate in %s. Enter a number such as 1.08."
-                                                .formatted(text, base)));
+                .then(price -> price.currency().orElse(base).equals(base)
+                                && price.number().compareTo(PRICE_MIN) >= 0
+                                && price.number().compareTo(PRICE_MAX) <= 0
+                        ? Reading.of(price.number())
+                        : Reading.refuse("\"%s\" isn't an exchange rate in %s. Enter a number such as 1.08."
+                                .formatted(text, base)));
     }
 
     static Reading<LocalDate> day(String text, LocalDate today) {
         return Typed.pastDate(text, today)
-                .then(day ->
-                        day.isAfter(today)
-                                ? Reading.refuse(
-                                        DATE.format(day)
-                                                + " is in the future. Enter the day you looked up the rate.")
-                                : Reading.of(day));
+                .then(day -> day.isAfter(today)
+                        ? Reading.refuse(DATE.format(day) + " is in the future. Enter the day you looked up the rate.")
+                        : Reading.of(day));
     }
 
     /// Such as `1 EUR = 1.08 USD on Mar 5, 2027`, for each of these currencies that has a rate.
     static List<String> words(Rates rates, Stream<Currency> used) {
         return used.distinct()
-                .flatMap(currency ->
-                        Optional.ofNullable(rates.rates().get(currency)).stream()
-                                .map(rate ->
-                                        "1 %s = %s %s on %s"
-                                                .formatted(
-                                                        currency,
-                                                        Amounts.plain(rate.price()),
-                                                        rates.base(),
-                                                        DATE.format(rate.on()))))
+                .flatMap(currency -> Optional.ofNullable(rates.rates().get(currency)).stream()
+                        .map(rate -> "1 %s = %s %s on %s"
+                                .formatted(
+                                        currency, Amounts.plain(rate.price()), rates.base(), DATE.format(rate.on()))))
                 .toList();
     }
 
@@ -121,12 +107,8 @@ public record RateForm(Currency base, List<Currency> others, Form form, Map<Stri
         Form sent = Wishes.changed(saved, context, fields());
         String shown = context.formParam(BASE);
         if (shown != null && !shown.equals(base.getCurrencyCode())) {
-            fields().forEach(name ->
-                    sent.complain(
-                            name,
-                            "Your offers changed, and rates are now in "
-                                    + base
-                                    + ". Check this, and save again."));
+            fields().forEach(name -> sent.complain(
+                    name, "Your offers changed, and rates are now in " + base + ". Check this, and save again."));
         }
         return new RateForm(base, others, sent, saved);
     }
@@ -140,9 +122,8 @@ public record RateForm(Currency base, List<Currency> others, Form form, Map<Stri
             String on = price + "-on";
             form.read(price, text -> price(text, base));
             // A new rate beside the old date is today's.
-            boolean isNew =
-                    !form.value(price).equals(saved.get(price))
-                            && form.value(on).equals(saved.get(on));
+            boolean isNew = !form.value(price).equals(saved.get(price))
+                    && form.value(on).equals(saved.get(on));
             LocalDate day =
                     form.read(on, text -> day(text, today)).filter(_ -> !isNew).orElse(today);
             wishes.put(on, day.toString());

@@ -33,8 +33,7 @@ final class Wishes {
                     .found()
                     .map(amount ->
                             new Sum(Money.of(amount.number()), amount.currency().orElse(usual)))
-                    .or(() ->
-                            OldNumbers.money(text).map(number -> new Sum(Money.of(number), usual)));
+                    .or(() -> OldNumbers.money(text).map(number -> new Sum(Money.of(number), usual)));
         }
 
         String words() {
@@ -74,8 +73,7 @@ final class Wishes {
             if (!mine.equals(was)) {
                 merged.put(name, mine);
                 if (was != null && !theirs.equals(was) && !theirs.equals(mine)) {
-                    conflicts.put(
-                            name, theirs.isEmpty() ? "cleared this" : "changed this to " + theirs);
+                    conflicts.put(name, theirs.isEmpty() ? "cleared this" : "changed this to " + theirs);
                 }
             }
         }

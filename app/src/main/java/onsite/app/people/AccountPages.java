@@ -26,8 +26,7 @@ public final class AccountPages implements Routes {
 
     /// @param token one that was just made; it's never shown again
     /// @param changed whether the password was just changed
-    public record View(
-            Member member, Form form, List<TicketRow> tokens, String token, boolean changed) {}
+    public record View(Member member, Form form, List<TicketRow> tokens, String token, boolean changed) {}
 
     AccountPages(House house, Credentials credentials) {
         this.house = house;
@@ -64,13 +63,12 @@ public final class AccountPages implements Routes {
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
         }
-        var view =
-                new View(
-                        member(context),
-                        form,
-                        TicketRow.of(tokens(context), house),
-                        token,
-                        context.queryParam("changed") != null);
+        var view = new View(
+                member(context),
+                form,
+                TicketRow.of(tokens(context), house),
+                token,
+                context.queryParam("changed") != null);
         house.show(context, "people/account", "Your account", Chrome.Section.SETUP, view);
         context.header("Cache-Control", "no-store");
     }
@@ -88,13 +86,8 @@ public final class AccountPages implements Routes {
 
     private void changeEmail(Context context) {
         Member member = member(context);
-        Form form =
-                new Form(
-                        Map.of(
-                                "name",
-                                member.name(),
-                                "email",
-                                Fields.form(context).value("email")));
+        Form form = new Form(
+                Map.of("name", member.name(), "email", Fields.form(context).value("email")));
         var _ = Fields.email(form);
         if (!form.hasComplaints()) {
             if (credentials.isPassword(member, Fields.password(context, "proof"))) {
@@ -115,8 +108,7 @@ public final class AccountPages implements Routes {
         Form form = form(context);
         String password = Fields.newPassword(context, form, member.email().orElse(""));
         if (!form.hasComplaints()) {
-            Optional<String> cookie =
-                    credentials.change(member, Fields.password(context, "current"), password);
+            Optional<String> cookie = credentials.change(member, Fields.password(context, "current"), password);
             if (cookie.isPresent()) {
                 SignInPages.enter(context, cookie.get(), PATH + "?changed");
                 return;
@@ -129,15 +121,10 @@ public final class AccountPages implements Routes {
     private void addToken(Context context) {
         String note = Fields.line(Forms.text(context, "note", Fields.NAME_MAX), Fields.NAME_MAX);
         if (tokens(context).size() >= TOKENS_MAX) {
-            throw new Refusal(
-                    409,
-                    "Too many tokens",
-                    "You have " + TOKENS_MAX + " tokens. Withdraw one first.");
+            throw new Refusal(409, "Too many tokens", "You have " + TOKENS_MAX + " tokens. Withdraw one first.");
         }
         String token =
-                house.store()
-                        .tickets()
-                        .issue(Ticket.Kind.TOKEN, member(context).person(), note, house.now());
+                house.store().tickets().issue(Ticket.Kind.TOKEN, member(context).person(), note, house.now());
         show(context, form(context), token);
     }
 

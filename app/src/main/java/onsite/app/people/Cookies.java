@@ -39,11 +39,7 @@ enum Cookies {
                 .addHeader(
                         "Set-Cookie",
                         "%s=%s; Path=/; Max-Age=%d; HttpOnly; SameSite=Lax%s"
-                                .formatted(
-                                        name(context),
-                                        value,
-                                        life,
-                                        isSecure(context) ? "; Secure" : ""));
+                                .formatted(name(context), value, life, isSecure(context) ? "; Secure" : ""));
     }
 
     private String name(Context context) {

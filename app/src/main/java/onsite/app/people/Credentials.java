@@ -68,12 +68,10 @@ final class Credentials {
     ///
     /// @throws Refusal if they have neither
     String signIn(Provider.Identity identity, Optional<String> invitation) {
-        return store.atOnce(() ->
-                admit(
-                        store.members()
-                                .knownTo(identity.issuer(), identity.subject())
-                                .orElseGet(() -> join(identity, invitation))
-                                .person()));
+        return store.atOnce(() -> admit(store.members()
+                .knownTo(identity.issuer(), identity.subject())
+                .orElseGet(() -> join(identity, invitation))
+                .person()));
     }
 
     private Member join(Provider.Identity identity, Optional<String> invitation) {
@@ -90,8 +88,7 @@ final class Credentials {
 
     /// Empty if the current password is wrong.
     Optional<String> change(Member member, String current, String password) {
-        return signIn(email(member), current)
-                .map(proof -> replace(Ticket.Kind.BROWSER, proof, password));
+        return signIn(email(member), current).map(proof -> replace(Ticket.Kind.BROWSER, proof, password));
     }
 
     boolean isPassword(Member member, String password) {
@@ -150,22 +147,19 @@ final class Credentials {
     private Member holder(Ticket.Kind kind, String secret) {
         return store.members()
                 .holding(kind, secret, clock.instant())
-                .orElseThrow(() ->
-                        new Refusal(
-                                404,
-                                "This link no longer works",
-                                "It was used or replaced by a newer one, or it's more than %d days old. Ask an administrator for a new one."
-                                        .formatted(Ticket.Kind.RESET.life().toDays())));
+                .orElseThrow(() -> new Refusal(
+                        404,
+                        "This link no longer works",
+                        "It was used or replaced by a newer one, or it's more than %d days old. Ask an administrator for a new one."
+                                .formatted(Ticket.Kind.RESET.life().toDays())));
     }
 
     private static String email(Member member) {
         return member.email()
-                .orElseThrow(() ->
-                        new Refusal(
-                                409,
-                                "No password",
-                                "This account signs in through your group's provider, so it has no"
-                                        + " password here."));
+                .orElseThrow(() -> new Refusal(
+                        409,
+                        "No password",
+                        "This account signs in through your group's provider, so it has no" + " password here."));
     }
 
     private String admit(Person person) {
@@ -173,9 +167,7 @@ final class Credentials {
     }
 
     void signOut(String cookie) {
-        store.tickets()
-                .find(Ticket.Kind.BROWSER, cookie, clock.instant())
-                .ifPresent(store.tickets()::withdraw);
+        store.tickets().find(Ticket.Kind.BROWSER, cookie, clock.instant()).ifPresent(store.tickets()::withdraw);
     }
 
     /// Tokens end, too: whoever had the account for a moment may have made one.

@@ -15,19 +15,15 @@ import onsite.app.web.Refusal;
 final class Fields {
     static final int NAME_MAX = 80;
     private static final int EMAIL_MAX = 200;
-    private static final Pattern EMAIL_IN_LINE =
-            Pattern.compile("[ ,;<(]*([^ ,;<>()@]+@[^ ,;<>()@]+)[ ,;>)]*");
+    private static final Pattern EMAIL_IN_LINE = Pattern.compile("[ ,;<(]*([^ ,;<>()@]+@[^ ,;<>()@]+)[ ,;>)]*");
 
     private Fields() {}
 
     /// Without passwords, so that no page shows one again.
     static Form form(Context context) {
-        return new Form(
-                Map.of(
-                        "name", line(Forms.field(context, "name"), NAME_MAX),
-                        "email",
-                                line(Forms.field(context, "email"), EMAIL_MAX)
-                                        .toLowerCase(Locale.ROOT)));
+        return new Form(Map.of(
+                "name", line(Forms.field(context, "name"), NAME_MAX),
+                "email", line(Forms.field(context, "email"), EMAIL_MAX).toLowerCase(Locale.ROOT)));
     }
 
     /// What an invitation's sender typed, such as `Ines <ines@example.org>`, as a name and an
@@ -60,9 +56,8 @@ final class Fields {
 
     /// One line without control characters, or those that turn the text around.
     static String line(String text, int lengthMax) {
-        String plain =
-                text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Z}\\u202a-\\u202e\\u2066-\\u2069]+", " ")
-                        .strip();
+        String plain = text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Z}\\u202a-\\u202e\\u2066-\\u2069]+", " ")
+                .strip();
         int length = Math.min(plain.codePointCount(0, plain.length()), lengthMax);
         return plain.substring(0, plain.offsetByCodePoints(0, length));
     }

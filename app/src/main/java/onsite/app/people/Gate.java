@@ -27,8 +27,7 @@ import onsite.app.web.Visitor;
 /// refuses whoever may not.
 final class Gate implements Routes {
     /// A token that gets out shouldn't be enough to take over an account, or to make new ones.
-    private static final String ACCOUNTS =
-            "(" + AccountPages.PATH + "|" + MemberPages.PATH + ")(/.*)?";
+    private static final String ACCOUNTS = "(" + AccountPages.PATH + "|" + MemberPages.PATH + ")(/.*)?";
 
     private static final String PROOF = "onsite.proof";
     private static final Duration RECHECK = Duration.ofSeconds(5);
@@ -52,8 +51,7 @@ final class Gate implements Routes {
             if (needsToSignIn(context)) {
                 String page = context.queryString() == null ? "" : "?" + context.queryString();
                 String next = context.path().equals("/") ? "" : context.path() + page;
-                context.redirect(
-                        Forms.address("/sign-in", Map.of("next", next)), HttpStatus.SEE_OTHER);
+                context.redirect(Forms.address("/sign-in", Map.of("next", next)), HttpStatus.SEE_OTHER);
                 context.skipRemainingHandlers();
             } else {
                 admit(context);
@@ -66,12 +64,11 @@ final class Gate implements Routes {
                 context.attribute(PROOF, proof(context).orElseThrow());
             }
         });
-        routes.wsBefore(ws ->
-                ws.onConnect(browser -> {
-                    if (browser.attribute(PROOF) instanceof Proof proof) {
-                        Thread.ofVirtual().name("gate").start(() -> watch(browser, proof));
-                    }
-                }));
+        routes.wsBefore(ws -> ws.onConnect(browser -> {
+            if (browser.attribute(PROOF) instanceof Proof proof) {
+                Thread.ofVirtual().name("gate").start(() -> watch(browser, proof));
+            }
+        }));
     }
 
     /// Closes a WebSocket once its member has signed out, or was removed.
@@ -112,10 +109,7 @@ final class Gate implements Routes {
     private static Optional<Proof> proof(Context context) {
         return token(context)
                 .map(token -> new Proof(Ticket.Kind.TOKEN, token))
-                .or(() ->
-                        Cookies.SIGN_IN
-                                .read(context)
-                                .map(cookie -> new Proof(Ticket.Kind.BROWSER, cookie)));
+                .or(() -> Cookies.SIGN_IN.read(context).map(cookie -> new Proof(Ticket.Kind.BROWSER, cookie)));
     }
 
     /// The personal token that a script has sent.
@@ -142,14 +136,11 @@ final class Gate implements Routes {
         }
         Role role = Visitor.of(context).signedIn().role();
         if (token(context).isPresent() && context.path().matches(ACCOUNTS)) {
-            throw new Refusal(
-                    403, "Not with a token", "To manage accounts, sign in with a browser.");
+            throw new Refusal(403, "Not with a token", "To manage accounts, sign in with a browser.");
         }
         if (access.contains(Access.OWN_COMPUTER)) {
             throw new Refusal(
-                    403,
-                    "Not on a group's server",
-                    "This only works when you run Onsite on your own computer.");
+                    403, "Not on a group's server", "This only works when you run Onsite on your own computer.");
         }
         if (access.contains(Access.ADMINISTRATOR) && !role.includes(Role.ADMINISTRATOR)) {
             throw new Refusal(403, "For administrators", "Only an administrator can do this.");

@@ -30,8 +30,7 @@ public record Invitations(Store store, Clock clock) {
     /// @param sender empty for the command line
     /// @return the path of the invitation
     String send(Optional<Member> sender, Role role, String note) {
-        return PATH
-                + store.tickets().invite(sender.map(Member::person), role, note, clock.instant());
+        return PATH + store.tickets().invite(sender.map(Member::person), role, note, clock.instant());
     }
 
     /// The open ones that somebody may see and withdraw: a teacher's own, or all.
@@ -48,12 +47,11 @@ public record Invitations(Store store, Clock clock) {
     /// @throws Refusal if it doesn't work
     Ticket open(String secret) {
         return find(Fields.whole(secret))
-                .orElseThrow(() ->
-                        new Refusal(
-                                404,
-                                "This invitation no longer works",
-                                "It was used or withdrawn, or it's more than %d days old. If you've joined already, sign in. Otherwise, ask for a new one."
-                                        .formatted(Ticket.Kind.INVITATION.life().toDays())));
+                .orElseThrow(() -> new Refusal(
+                        404,
+                        "This invitation no longer works",
+                        "It was used or withdrawn, or it's more than %d days old. If you've joined already, sign in. Otherwise, ask for a new one."
+                                .formatted(Ticket.Kind.INVITATION.life().toDays())));
     }
 
     /// Uses it up. Call this inside a transaction that also gives the member a way to sign in.

@@ -30,8 +30,7 @@ public final class MemberPages implements Routes {
 
     /// @param links those that were just made, several each after its name; they're never shown
     ///   again
-    public record Everybody(
-            List<Member> members, List<TicketRow> invitations, List<String> links) {}
+    public record Everybody(List<Member> members, List<TicketRow> invitations, List<String> links) {}
 
     /// @param link to reset the password, if one was just made
     public record One(Member member, Form form, String link) {}
@@ -56,11 +55,10 @@ public final class MemberPages implements Routes {
     }
 
     private void list(Context context, List<String> links) {
-        var view =
-                new Everybody(
-                        house.store().members().all(),
-                        TicketRow.of(invitations.managedBy(Visitor.of(context).signedIn()), house),
-                        links);
+        var view = new Everybody(
+                house.store().members().all(),
+                TicketRow.of(invitations.managedBy(Visitor.of(context).signedIn()), house),
+                links);
         house.show(context, "people/people", "People", Chrome.Section.SETUP, view);
         context.header("Cache-Control", "no-store");
     }
@@ -70,36 +68,24 @@ public final class MemberPages implements Routes {
         Role role = Forms.field(context, "role").isEmpty() ? Role.MEMBER : role(context);
         if (role != Role.MEMBER && sender.role() != Role.ADMINISTRATOR) {
             throw new Refusal(
-                    403,
-                    "For administrators",
-                    "Only an administrator can invite teachers and administrators.");
+                    403, "For administrators", "Only an administrator can invite teachers and administrators.");
         }
-        List<String> names =
-                Forms.field(context, "names")
-                        .lines()
-                        .map(line -> Fields.line(line, Fields.NAME_MAX))
-                        .filter(name -> !name.isEmpty())
-                        .toList();
+        List<String> names = Forms.field(context, "names")
+                .lines()
+                .map(line -> Fields.line(line, Fields.NAME_MAX))
+                .filter(name -> !name.isEmpty())
+                .toList();
         if (names.isEmpty() || names.size() > Invitations.AT_ONCE_MAX) {
             throw new Refusal(
-                    422,
-                    "Nobody was invited",
-                    "Enter 1 to " + Invitations.AT_ONCE_MAX + " names, one per line.");
+                    422, "Nobody was invited", "Enter 1 to " + Invitations.AT_ONCE_MAX + " names, one per line.");
         }
         list(
                 context,
                 house.store()
-                        .atOnce(() ->
-                                names.stream()
-                                        .map(name ->
-                                                (names.size() == 1 ? "" : name + "\t")
-                                                        + Visitor.link(
-                                                                context,
-                                                                invitations.send(
-                                                                        Optional.of(sender),
-                                                                        role,
-                                                                        name)))
-                                        .toList()));
+                        .atOnce(() -> names.stream()
+                                .map(name -> (names.size() == 1 ? "" : name + "\t")
+                                        + Visitor.link(context, invitations.send(Optional.of(sender), role, name)))
+                                .toList()));
     }
 
     private void withdraw(Context context) {
@@ -110,17 +96,14 @@ public final class MemberPages implements Routes {
 
     private static Role role(Context context) {
         return Role.of(Forms.field(context, "role"))
-                .orElseThrow(() ->
-                        new Refusal(
-                                422, "No such role", "Choose member, teacher or administrator."));
+                .orElseThrow(() -> new Refusal(422, "No such role", "Choose member, teacher or administrator."));
     }
 
     private Member member(Context context) {
         return Optional.of(context.pathParam("n"))
                 .filter(n -> n.matches("\\d{1,18}"))
                 .flatMap(n -> house.store().members().find(new Person(Long.parseLong(n))))
-                .orElseThrow(
-                        () -> new Refusal(404, "No such member", "Nobody here has this number."));
+                .orElseThrow(() -> new Refusal(404, "No such member", "Nobody here has this number."));
     }
 
     private void show(Context context, String link) {
@@ -129,12 +112,7 @@ public final class MemberPages implements Routes {
 
     private void show(Context context, Form form, String link) {
         Member member = member(context);
-        house.show(
-                context,
-                "people/member",
-                member.name(),
-                Chrome.Section.SETUP,
-                new One(member, form, link));
+        house.show(context, "people/member", member.name(), Chrome.Section.SETUP, new One(member, form, link));
         context.header("Cache-Control", "no-store");
     }
 
@@ -158,9 +136,7 @@ public final class MemberPages implements Routes {
     }
 
     private void offerReset(Context context) {
-        show(
-                context,
-                Visitor.link(context, SignInPages.RESET + credentials.offerReset(member(context))));
+        show(context, Visitor.link(context, SignInPages.RESET + credentials.offerReset(member(context))));
     }
 
     private void remove(Context context) {
@@ -171,8 +147,6 @@ public final class MemberPages implements Routes {
     /// Whoever has changed their own account may no longer see the list.
     private static void back(Context context) {
         String own = String.valueOf(Visitor.of(context).signedIn().person().n());
-        context.redirect(
-                own.equals(context.pathParam("n")) ? AccountPages.PATH : PATH,
-                HttpStatus.SEE_OTHER);
+        context.redirect(own.equals(context.pathParam("n")) ? AccountPages.PATH : PATH, HttpStatus.SEE_OTHER);
     }
 }

@@ -17,14 +17,12 @@ final class Passwords {
     static final int LENGTH_MAX = 200;
 
     /// OWASP's Password Storage Cheat Sheet: 19 MiB, 2 passes, 1 lane.
-    private static final Argon2Function ARGON2 =
-            Argon2Function.getInstance(19 * 1024, 2, 1, 32, Argon2.ID);
+    private static final Argon2Function ARGON2 = Argon2Function.getInstance(19 * 1024, 2, 1, 32, Argon2.ID);
 
     private static final int SALT_BYTES = 16;
     private static final int DIFFERENT_CHARACTERS_MIN = 5;
-    private static final Pattern OBVIOUS =
-            Pattern.compile(
-                    "(?i)[\\d\\p{Punct} ]*(p[a@]ssw[o0]rd|qwert[yz](uiop)?|admin(istrator)?|onsite|123456)+[\\d\\p{Punct} ]*");
+    private static final Pattern OBVIOUS = Pattern.compile(
+            "(?i)[\\d\\p{Punct} ]*(p[a@]ssw[o0]rd|qwert[yz](uiop)?|admin(istrator)?|onsite|123456)+[\\d\\p{Punct} ]*");
     private static final int PATIENCE_SECONDS = 20;
 
     /// One at a time, so that a flood of attempts takes neither all memory nor all cores.
@@ -45,8 +43,10 @@ final class Passwords {
     }
 
     String hash(String password) {
-        return inTurn(() ->
-                Password.hash(normal(password)).addRandomSalt(SALT_BYTES).with(ARGON2).getResult());
+        return inTurn(() -> Password.hash(normal(password))
+                .addRandomSalt(SALT_BYTES)
+                .with(ARGON2)
+                .getResult());
     }
 
     /// Takes as long without a hash, so that the time doesn't tell who has an account.
@@ -56,8 +56,7 @@ final class Passwords {
             return false;
         }
         return inTurn(() ->
-                Password.check(normal(password), hash.get())
-                        .with(Argon2Function.getInstanceFromHash(hash.get())));
+                Password.check(normal(password), hash.get()).with(Argon2Function.getInstanceFromHash(hash.get())));
     }
 
     /// Keyboards differ in how they encode an é.
@@ -77,7 +76,6 @@ final class Passwords {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw new Refusal(
-                503, "Server busy", "Too many people are signing in. Try again in a moment.");
+        throw new Refusal(503, "Server busy", "Too many people are signing in. Try again in a moment.");
     }
 }

@@ -69,40 +69,24 @@ public final class Provider {
 
     /// What ties the provider's answer to the browser that asked. The browser keeps it in a cookie,
     /// so the answer may reach any server.
-    record Attempt(
-            State state, Nonce nonce, CodeVerifier verifier, String invitation, String next) {
+    record Attempt(State state, Nonce nonce, CodeVerifier verifier, String invitation, String next) {
         Attempt(String invitation, String next) {
             this(new State(), new Nonce(), new CodeVerifier(), invitation, next);
         }
 
         String cookie() {
-            String text =
-                    String.join(
-                            " ",
-                            state.getValue(),
-                            nonce.getValue(),
-                            verifier.getValue(),
-                            invitation,
-                            next);
-            return Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(text.getBytes(StandardCharsets.UTF_8));
+            String text = String.join(" ", state.getValue(), nonce.getValue(), verifier.getValue(), invitation, next);
+            return Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(StandardCharsets.UTF_8));
         }
 
         static Optional<Attempt> of(String cookie) {
             try {
                 String[] parts =
-                        new String(Base64.getUrlDecoder().decode(cookie), StandardCharsets.UTF_8)
-                                .split(" ", -1);
+                        new String(Base64.getUrlDecoder().decode(cookie), StandardCharsets.UTF_8).split(" ", -1);
                 return Optional.of(parts)
                         .filter(it -> it.length == 5)
                         .map(it ->
-                                new Attempt(
-                                        new State(it[0]),
-                                        new Nonce(it[1]),
-                                        new CodeVerifier(it[2]),
-                                        it[3],
-                                        it[4]));
+                                new Attempt(new State(it[0]), new Nonce(it[1]), new CodeVerifier(it[2]), it[3], it[4]));
             } catch (IllegalArgumentException e) {
                 return Optional.empty();
             }
@@ -121,8 +105,9 @@ public final class Provider {
     /// @throws BadInput if only some of the variables are set
     public static Optional<Provider> of(Map<String, String> environment) {
         List<String> needed = List.of(ISSUER, CLIENT, SECRET);
-        List<String> values =
-                needed.stream().map(each -> environment.getOrDefault(each, "").strip()).toList();
+        List<String> values = needed.stream()
+                .map(each -> environment.getOrDefault(each, "").strip())
+                .toList();
         if (values.stream().allMatch(String::isEmpty)) {
             return Optional.empty();
         }
@@ -130,17 +115,12 @@ public final class Provider {
             throw new BadInput("OpenID Connect also needs " + needed.get(values.indexOf("")) + ".");
         }
         String issuer = values.getFirst();
-        if (!issuer.matches(
-                "(https://[\\w.-]+|http://(localhost|127\\.0\\.0\\.1))(:\\d{1,5})?(/[\\w./~%-]*)?")) {
+        if (!issuer.matches("(https://[\\w.-]+|http://(localhost|127\\.0\\.0\\.1))(:\\d{1,5})?(/[\\w./~%-]*)?")) {
             throw new BadInput(ISSUER + " must be an https:// URL, not '" + issuer + "'.");
         }
         String name = environment.getOrDefault(NAME, "").strip();
         return Optional.of(
-                new Provider(
-                        issuer,
-                        values.get(1),
-                        values.get(2),
-                        name.isEmpty() ? "single sign-on" : name));
+                new Provider(issuer, values.get(1), values.get(2), name.isEmpty() ? "single sign-on" : name));
     }
 
     /// Completes "Continue with".
@@ -169,41 +149,32 @@ public final class Provider {
         try {
             TokenResponse response = redeem(attempt, code, callback);
             if (!response.indicatesSuccess()) {
-                throw new GeneralException(
-                        "it refused the code: "
-                                + response.toErrorResponse().getErrorObject().getCode());
+                throw new GeneralException("it refused the code: "
+                        + response.toErrorResponse().getErrorObject().getCode());
             }
             if (!(response instanceof OIDCTokenResponse tokens)
                     || tokens.getOIDCTokens().getIDToken() == null) {
                 throw new GeneralException("it sent no ID token");
             }
             IDTokenClaimsSet claims =
-                    discovered()
-                            .validator()
-                            .validate(tokens.getOIDCTokens().getIDToken(), attempt.nonce());
+                    discovered().validator().validate(tokens.getOIDCTokens().getIDToken(), attempt.nonce());
             return new Identity(issuer.getValue(), claims.getSubject().getValue(), name(claims));
         } catch (IOException | GeneralException | BadJOSEException | JOSEException e) {
             throw failed(e);
         }
     }
 
-    private TokenResponse redeem(Attempt attempt, String code, URI callback)
-            throws IOException, GeneralException {
+    private TokenResponse redeem(Attempt attempt, String code, URI callback) throws IOException, GeneralException {
         OIDCProviderMetadata metadata = discovered().metadata();
         List<ClientAuthenticationMethod> methods = metadata.getTokenEndpointAuthMethods();
-        HTTPRequest request =
-                new TokenRequest.Builder(
-                                metadata.getTokenEndpointURI(),
-                                methods == null
-                                                || methods.contains(
-                                                        ClientAuthenticationMethod
-                                                                .CLIENT_SECRET_BASIC)
-                                        ? new ClientSecretBasic(client, secret)
-                                        : new ClientSecretPost(client, secret),
-                                new AuthorizationCodeGrant(
-                                        new AuthorizationCode(code), callback, attempt.verifier()))
-                        .build()
-                        .toHTTPRequest();
+        HTTPRequest request = new TokenRequest.Builder(
+                        metadata.getTokenEndpointURI(),
+                        methods == null || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
+                                ? new ClientSecretBasic(client, secret)
+                                : new ClientSecretPost(client, secret),
+                        new AuthorizationCodeGrant(new AuthorizationCode(code), callback, attempt.verifier()))
+                .build()
+                .toHTTPRequest();
         request.setConnectTimeout(PATIENCE_MILLIS);
         request.setReadTimeout(PATIENCE_MILLIS);
         request.setFollowRedirects(false);
@@ -224,15 +195,12 @@ public final class Provider {
         Discovered known = discovered;
         if (known == null) {
             var metadata = OIDCProviderMetadata.resolve(issuer, PATIENCE_MILLIS, PATIENCE_MILLIS);
-            var keys =
-                    JWKSourceBuilder.<SecurityContext>create(
-                                    metadata.getJWKSetURI().toURL(),
-                                    new DefaultResourceRetriever(PATIENCE_MILLIS, PATIENCE_MILLIS))
-                            .build();
+            var keys = JWKSourceBuilder.<SecurityContext>create(
+                            metadata.getJWKSetURI().toURL(),
+                            new DefaultResourceRetriever(PATIENCE_MILLIS, PATIENCE_MILLIS))
+                    .build();
             // Only signatures with a public key: neither "none" nor a shared secret.
-            var selector =
-                    new JWSVerificationKeySelector<>(
-                            Set.copyOf(JWSAlgorithm.Family.SIGNATURE), keys);
+            var selector = new JWSVerificationKeySelector<>(Set.copyOf(JWSAlgorithm.Family.SIGNATURE), keys);
             known = new Discovered(metadata, new IDTokenValidator(issuer, client, selector, null));
             discovered = known;
         }

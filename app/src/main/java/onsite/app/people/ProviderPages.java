@@ -30,10 +30,8 @@ record ProviderPages(Optional<Provider> configured, Credentials credentials) imp
 
     private void leave(Context context) {
         String invitation = query(context, "invitation");
-        var attempt =
-                new Provider.Attempt(
-                        invitation.matches("\\w{1,100}") ? invitation : "",
-                        Fields.next(query(context, "next")));
+        var attempt = new Provider.Attempt(
+                invitation.matches("\\w{1,100}") ? invitation : "", Fields.next(query(context, "next")));
         URI address = provider().address(attempt, callback(context));
         Cookies.PROVIDER.set(context, attempt.cookie());
         context.redirect(address.toString(), HttpStatus.SEE_OTHER);
@@ -41,29 +39,21 @@ record ProviderPages(Optional<Provider> configured, Credentials credentials) imp
 
     private void comeBack(Context context) {
         Provider provider = provider();
-        Provider.Attempt attempt =
-                Cookies.PROVIDER
-                        .read(context)
-                        .flatMap(Provider.Attempt::of)
-                        .filter(it -> it.state().getValue().equals(query(context, "state")))
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        400,
-                                        "Please start over",
-                                        "This sign-in took too long, or didn't begin in this"
-                                                + " browser."));
+        Provider.Attempt attempt = Cookies.PROVIDER
+                .read(context)
+                .flatMap(Provider.Attempt::of)
+                .filter(it -> it.state().getValue().equals(query(context, "state")))
+                .orElseThrow(() -> new Refusal(
+                        400, "Please start over", "This sign-in took too long, or didn't begin in this" + " browser."));
         Cookies.PROVIDER.clear(context);
         String code = query(context, "code");
         if (code.isBlank()) {
             throw new Refusal(
-                    403,
-                    "You aren't signed in",
-                    "Signing in with " + provider.name() + " was canceled or refused.");
+                    403, "You aren't signed in", "Signing in with " + provider.name() + " was canceled or refused.");
         }
-        String cookie =
-                credentials.signIn(
-                        provider.identify(attempt, code, callback(context)),
-                        Optional.of(attempt.invitation()).filter(it -> !it.isEmpty()));
+        String cookie = credentials.signIn(
+                provider.identify(attempt, code, callback(context)),
+                Optional.of(attempt.invitation()).filter(it -> !it.isEmpty()));
         SignInPages.enter(context, cookie, attempt.next());
     }
 

@@ -28,9 +28,7 @@ record Roster(Store store) {
         letters.setStrength(Collator.PRIMARY); // not every keyboard has an í
         if (confirmation.isBlank() || !letters.equals(confirmation, member.name())) {
             throw new Refusal(
-                    422,
-                    "Nothing was deleted",
-                    "To delete this account, type its name: " + member.name() + ".");
+                    422, "Nothing was deleted", "To delete this account, type its name: " + member.name() + ".");
         }
         store.together(() -> {
             store.members().remove(member.person());
@@ -49,10 +47,8 @@ record Roster(Store store) {
 
     private void requireAdministrator(Member changed) {
         if (changed.role() == Role.ADMINISTRATOR
-                && store.members().all().stream()
-                        .noneMatch(member -> member.role() == Role.ADMINISTRATOR)) {
-            throw new Refusal(
-                    409, "The last administrator", "Make somebody else an administrator first.");
+                && store.members().all().stream().noneMatch(member -> member.role() == Role.ADMINISTRATOR)) {
+            throw new Refusal(409, "The last administrator", "Make somebody else an administrator first.");
         }
     }
 }

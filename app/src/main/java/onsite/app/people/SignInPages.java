@@ -65,14 +65,12 @@ public final class SignInPages implements Routes {
     }
 
     private static String next(Context context) {
-        return Fields.next(
-                Forms.typed(context, List.of("next"), NEXT_MAX).getOrDefault("next", ""));
+        return Fields.next(Forms.typed(context, List.of("next"), NEXT_MAX).getOrDefault("next", ""));
     }
 
     private Optional<SingleSignOn> provider(String parameter, String value) {
-        return provider.map(it ->
-                new SingleSignOn(
-                        it.name(), Forms.address(ProviderPages.PATH, Map.of(parameter, value))));
+        return provider.map(
+                it -> new SingleSignOn(it.name(), Forms.address(ProviderPages.PATH, Map.of(parameter, value))));
     }
 
     private void ask(Context context, Form form) {
@@ -84,8 +82,7 @@ public final class SignInPages implements Routes {
 
     private void signIn(Context context) {
         Form form = Fields.form(context);
-        Optional<String> cookie =
-                credentials.signIn(form.value("email"), Fields.password(context, "password"));
+        Optional<String> cookie = credentials.signIn(form.value("email"), Fields.password(context, "password"));
         if (cookie.isPresent()) {
             enter(context, cookie.get(), next(context));
         } else {
@@ -99,7 +96,9 @@ public final class SignInPages implements Routes {
     private void greet(Context context) {
         String secret = context.pathParam("secret");
         Optional<Member> member = Visitor.of(context).member();
-        if (member.isPresent() && Tickets.isWhole(secret) && invitations.find(secret).isEmpty()) {
+        if (member.isPresent()
+                && Tickets.isWhole(secret)
+                && invitations.find(secret).isEmpty()) {
             throw new Refusal(
                     404,
                     "You've already joined",
@@ -114,25 +113,20 @@ public final class SignInPages implements Routes {
     private void invite(Context context, Form form) {
         String secret = context.pathParam("secret");
         Ticket invitation = invitations.open(secret);
-        String invited =
-                invitation
-                                .person()
-                                .flatMap(house.store().members()::find)
-                                .map(sender -> sender.name() + " invited you")
-                                .orElse("You're invited")
-                        + switch (invitation.role()) {
-                            case MEMBER -> " to practice for interviews.";
-                            case TEACHER -> " to teach here.";
-                            case ADMINISTRATOR -> " to be an administrator.";
-                        };
-        String until = Moment.of(invitation.expires(), house.now(), house.zone()).day();
+        String invited = invitation
+                        .person()
+                        .flatMap(house.store().members()::find)
+                        .map(sender -> sender.name() + " invited you")
+                        .orElse("You're invited")
+                + switch (invitation.role()) {
+                    case MEMBER -> " to practice for interviews.";
+                    case TEACHER -> " to teach here.";
+                    case ADMINISTRATOR -> " to be an administrator.";
+                };
+        String until =
+                Moment.of(invitation.expires(), house.now(), house.zone()).day();
         String title = "Join " + Visitor.of(context).group().orElseThrow().name();
-        show(
-                context,
-                "join",
-                title,
-                form,
-                new Join(form, invited, until, provider("invitation", secret)));
+        show(context, "join", title, form, new Join(form, invited, until, provider("invitation", secret)));
     }
 
     private void join(Context context) {

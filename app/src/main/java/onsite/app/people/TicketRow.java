@@ -11,12 +11,11 @@ import onsite.app.web.Refusal;
 public record TicketRow(long n, String note, String role, String until) {
     static List<TicketRow> of(List<Ticket> tickets, House house) {
         return tickets.stream()
-                .map(ticket ->
-                        new TicketRow(
-                                ticket.n(),
-                                ticket.note().isEmpty() ? "Unnamed" : ticket.note(),
-                                ticket.role().word(),
-                                Moment.of(ticket.expires(), house.now(), house.zone()).day()))
+                .map(ticket -> new TicketRow(
+                        ticket.n(),
+                        ticket.note().isEmpty() ? "Unnamed" : ticket.note(),
+                        ticket.role().word(),
+                        Moment.of(ticket.expires(), house.now(), house.zone()).day()))
                 .toList();
     }
 
@@ -25,8 +24,6 @@ public record TicketRow(long n, String note, String role, String until) {
         return among.stream()
                 .filter(ticket -> String.valueOf(ticket.n()).equals(context.pathParam("n")))
                 .findFirst()
-                .orElseThrow(() ->
-                        new Refusal(
-                                404, "Already gone", "It was used or withdrawn, or has expired."));
+                .orElseThrow(() -> new Refusal(404, "Already gone", "It was used or withdrawn, or has expired."));
     }
 }

@@ -12,12 +12,11 @@ final class Beginning {
         if (markdown.isEmpty()) {
             return "";
         }
-        String text =
-                markdown.strip()
-                        .replaceFirst("(?s)\n\\s*\n.*", "")
-                        .replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1")
-                        .replaceAll("[`*]|^#+ ", "")
-                        .replaceAll("\\s+", " ");
+        String text = markdown.strip()
+                .replaceFirst("(?s)\n\\s*\n.*", "")
+                .replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1")
+                .replaceAll("[`*]|^#+ ", "")
+                .replaceAll("\\s+", " ");
         var beginning = new StringBuilder();
         for (String sentence : text.split("(?<=[.?!]) ", -1)) {
             if (!beginning.isEmpty() && beginning.length() + sentence.length() > CHARACTERS) {

@@ -21,12 +21,15 @@ public record FixedDates(List<FollowUp> all, LocalDate today) {
 
     static FixedDates of(Journal journal, Planning planning) {
         LocalDate today = planning.date();
-        return new FixedDates(journal.applications().board(planning.zone(), today).fixed(), today);
+        return new FixedDates(
+                journal.applications().board(planning.zone(), today).fixed(), today);
     }
 
     FixedDates withinAWeek() {
         return new FixedDates(
-                all.stream().filter(each -> !each.on().isAfter(today.plusDays(WEEK))).toList(),
+                all.stream()
+                        .filter(each -> !each.on().isAfter(today.plusDays(WEEK)))
+                        .toList(),
                 today);
     }
 
@@ -37,12 +40,10 @@ public record FixedDates(List<FollowUp> all, LocalDate today) {
     /// The next one today. An interview is over an hour after it began.
     Optional<FollowUp> next(LocalDateTime now) {
         return on(today)
-                .filter(each ->
-                        !each.is(Appointment.Kind.INTERVIEW)
-                                || each.time()
-                                        .filter(time ->
-                                                today.atTime(time).plusHours(1).isBefore(now))
-                                        .isEmpty())
+                .filter(each -> !each.is(Appointment.Kind.INTERVIEW)
+                        || each.time()
+                                .filter(time -> today.atTime(time).plusHours(1).isBefore(now))
+                                .isEmpty())
                 .findFirst();
     }
 

@@ -31,8 +31,7 @@ final class Interviews {
 
     /// @param application its id
     /// @param slug of the company; empty if the content folder doesn't have it
-    record Interview(
-            String application, String company, Optional<Slug> slug, Stage stage, LocalDate date) {
+    record Interview(String application, String company, Optional<Slug> slug, Stage stage, LocalDate date) {
 
         /// What the candidate prepares for, if it's this interview.
         ///
@@ -79,13 +78,12 @@ final class Interviews {
                 .map(Appointment::date)
                 .filter(date -> date.isAfter(planning.today()))
                 .findFirst()
-                .map(date ->
-                        new Interview(
-                                application.id(),
-                                application.company(),
-                                slug(application.company()),
-                                application.now().stage(),
-                                date));
+                .map(date -> new Interview(
+                        application.id(),
+                        application.company(),
+                        slug(application.company()),
+                        application.now().stage(),
+                        date));
     }
 
     private Optional<Slug> slug(String company) {
@@ -98,29 +96,17 @@ final class Interviews {
     /// Says which interview the plan leads up to, or suggests the next onsite.
     Optional<Notice> notice(Optional<StoredTarget> target) {
         List<Interview> all = all();
-        Optional<Notice> planned =
-                all.stream()
-                        .filter(each ->
-                                target.filter(there ->
-                                                there.date().equals(each.date())
-                                                        && there.company().equals(each.slug()))
-                                        .isPresent())
-                        .findFirst()
-                        .map(each ->
-                                new Notice(
-                                        "This plan prepares you for your " + each.name() + ".",
-                                        ""));
-        return planned.or(() ->
-                all.stream()
-                        .filter(each -> each.stage() == Stage.ONSITE)
-                        .findFirst()
-                        .map(each ->
-                                new Notice(
-                                        "Your "
-                                                + each.name()
-                                                + " is "
-                                                + Dates.in(each.date(), planning.date())
-                                                + ".",
-                                        each.application())));
+        Optional<Notice> planned = all.stream()
+                .filter(each -> target.filter(there -> there.date().equals(each.date())
+                                && there.company().equals(each.slug()))
+                        .isPresent())
+                .findFirst()
+                .map(each -> new Notice("This plan prepares you for your " + each.name() + ".", ""));
+        return planned.or(() -> all.stream()
+                .filter(each -> each.stage() == Stage.ONSITE)
+                .findFirst()
+                .map(each -> new Notice(
+                        "Your " + each.name() + " is " + Dates.in(each.date(), planning.date()) + ".",
+                        each.application())));
     }
 }

@@ -12,12 +12,12 @@ import onsite.exercise.ExerciseId;
 /// @param problems that the list has, even if Onsite lacks some
 public record ListProgress(String id, String name, int solved, int problems) {
     static ListProgress of(KnownList list, Exercises exercises, Remembered remembered) {
-        long solved =
-                exercises
-                        .all(ExerciseId.PROBLEM)
-                        .filter(each -> list.has(each) && remembered.isDone(each.id()))
-                        .count();
-        return new ListProgress(list.id(), list.name(), (int) solved, list.problems().size());
+        long solved = exercises
+                .all(ExerciseId.PROBLEM)
+                .filter(each -> list.has(each) && remembered.isDone(each.id()))
+                .count();
+        return new ListProgress(
+                list.id(), list.name(), (int) solved, list.problems().size());
     }
 
     /// Such as `NeetCode 150: 12 of 150 solved`.

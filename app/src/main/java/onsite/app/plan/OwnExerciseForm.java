@@ -25,10 +25,7 @@ final class OwnExerciseForm extends Form {
 
     static OwnExerciseForm typed(Context context) {
         return new OwnExerciseForm(
-                Forms.typed(
-                        context,
-                        List.of("name", "link", "topic", "difficulty", "minutes"),
-                        Integer.MAX_VALUE));
+                Forms.typed(context, List.of("name", "link", "topic", "difficulty", "minutes"), Integer.MAX_VALUE));
     }
 
     /// Empty if the form has complaints.
@@ -46,23 +43,14 @@ final class OwnExerciseForm extends Form {
         if (difficulty.isEmpty()) {
             complain("difficulty", "Choose easy, medium or hard.");
         }
-        int minutes =
-                read("minutes", text -> Typed.duration(text, ChronoUnit.MINUTES))
-                        .map(time -> (int) time.toMinutes())
-                        .orElse(0);
+        int minutes = read("minutes", text -> Typed.duration(text, ChronoUnit.MINUTES))
+                .map(time -> (int) time.toMinutes())
+                .orElse(0);
         if (minutes < 1 || minutes > OwnExercise.MINUTES_MAX) {
             complain("minutes", "Enter 1 to " + OwnExercise.MINUTES_MAX + " minutes.");
         }
         return difficulty
                 .filter(_ -> !hasComplaints())
-                .map(it ->
-                        new OwnExercise(
-                                id,
-                                value("name"),
-                                value("link"),
-                                value("topic"),
-                                it,
-                                minutes,
-                                now));
+                .map(it -> new OwnExercise(id, value("name"), value("link"), value("topic"), it, minutes, now));
     }
 }

@@ -21,7 +21,8 @@ public final class PlanCalendar {
 
     static String of(Plan plan, StoredTarget target, Journal journal, Planning planning) {
         FixedDates dates = FixedDates.of(journal, planning);
-        int revision = journal.entries(Kind.TARGET).count() + journal.applications().revision();
+        int revision =
+                journal.entries(Kind.TARGET).count() + journal.applications().revision();
         var calendar = new CalendarFile("Plan", revision, planning.now());
         for (PlanDay day : plan.days()) {
             calendar.add(
@@ -30,28 +31,28 @@ public final class PlanCalendar {
                     "Onsite: " + day.minutes() + " minutes (" + day.phase().label() + ")",
                     Stream.concat(
                                     dates.on(day.date())
-                                            .map(each ->
-                                                    each.time().map(time -> time + " ").orElse("")
-                                                            + each.title()),
+                                            .map(each -> each.time()
+                                                            .map(time -> time + " ")
+                                                            .orElse("")
+                                                    + each.title()),
                                     day.sessions().stream().map(PlanCalendar::line))
                             .collect(Collectors.joining("\n")));
         }
         LocalDate date = plan.target().date();
         String id = "interview-" + target.originalDate();
-        Optional<FollowUp> timed =
-                dates.on(date)
-                        .filter(each ->
-                                each.is(Appointment.Kind.INTERVIEW) && each.time().isPresent())
-                        .findFirst();
+        Optional<FollowUp> timed = dates.on(date)
+                .filter(each ->
+                        each.is(Appointment.Kind.INTERVIEW) && each.time().isPresent())
+                .findFirst();
         timed.ifPresentOrElse(
-                each ->
-                        calendar.add(
-                                id,
-                                date.atTime(each.time().orElseThrow()),
-                                "Interview: " + each.application().company(),
-                                each.why(),
-                                true),
-                () -> calendar.add(id, date, "Interview: " + plan.target().loop().name(), ""));
+                each -> calendar.add(
+                        id,
+                        date.atTime(each.time().orElseThrow()),
+                        "Interview: " + each.application().company(),
+                        each.why(),
+                        true),
+                () -> calendar.add(
+                        id, date, "Interview: " + plan.target().loop().name(), ""));
         return calendar.text();
     }
 

@@ -37,10 +37,7 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--level", paramLabel = "L", description = "junior, senior or staff")
     private String level = "";
 
-    @Option(
-            names = "--date",
-            paramLabel = "D",
-            description = "date of the interview, such as 2026-05-25")
+    @Option(names = "--date", paramLabel = "D", description = "date of the interview, such as 2026-05-25")
     private String date = "";
 
     @Option(names = "--weeks", paramLabel = "N", description = "weeks until the interview")
@@ -49,25 +46,16 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--hours", paramLabel = "H", description = "hours per day, such as 3 or 1.5")
     private String hours = "";
 
-    @Option(
-            names = "--days-off",
-            paramLabel = "D,D,…",
-            description = "weekdays and dates, such as sat,sun")
+    @Option(names = "--days-off", paramLabel = "D,D,…", description = "weekdays and dates, such as sat,sun")
     private String daysOff = "";
 
     @Option(names = "--languages", paramLabel = "L,L,…", description = "java, python, go")
     private String languages = "";
 
-    @Option(
-            names = "--known",
-            paramLabel = "T,T,…",
-            description = "roadmap topics that you already know")
+    @Option(names = "--known", paramLabel = "T,T,…", description = "roadmap topics that you already know")
     private String known = "";
 
-    @Option(
-            names = "--list",
-            paramLabel = "L",
-            description = "problems to do first, such as neetcode-150")
+    @Option(names = "--list", paramLabel = "L", description = "problems to do first, such as neetcode-150")
     private String list = "";
 
     @Option(names = "--json", description = "print one JSON object")
@@ -88,10 +76,7 @@ public final class PlanCommand implements Callable<Integer> {
         try (Store store = Store.open(surroundings.home().database())) {
             Planning planning = Planning.open(surroundings, store);
             Optional<StoredTarget> before = store.journal().entries(Kind.TARGET).only();
-            var words =
-                    new TargetWords(
-                            company, kind, level, date, weeks, hours, daysOff, languages, known,
-                            list);
+            var words = new TargetWords(company, kind, level, date, weeks, hours, daysOff, languages, known, list);
             StoredTarget target = read(planning, words, before);
             switch (planning.plan(target)) {
                 case PlanOutcome.Refused(String sentence) -> throw new BadInput(sentence);
@@ -133,8 +118,7 @@ public final class PlanCommand implements Callable<Integer> {
                     .out()
                     .println("Wrote " + file + " with " + plan.days().size() + " study days.");
         } catch (IOException | InvalidPathException e) {
-            throw new BadInput(
-                    calendar + " can't be written. Name a file in an existing folder.", e);
+            throw new BadInput(calendar + " can't be written. Name a file in an existing folder.", e);
         }
     }
 }

@@ -45,17 +45,14 @@ public final class PlanJson {
 
     /// How many problems fit into the time for coding.
     private static Counts goals(Plan plan) {
-        int minutes =
-                plan.days().stream()
-                        .flatMap(day -> day.sessions().stream())
-                        .filter(session -> Discipline.of(session.round()) == Discipline.CODING)
-                        .mapToInt(Session::minutes)
-                        .sum();
+        int minutes = plan.days().stream()
+                .flatMap(day -> day.sessions().stream())
+                .filter(session -> Discipline.of(session.round()) == Discipline.CODING)
+                .mapToInt(Session::minutes)
+                .sum();
         double part = minutes / USUAL_MINUTES;
-        return new Counts(
-                (int) Math.round(USUAL.easy() * part),
-                (int) Math.round(USUAL.medium() * part),
-                (int) Math.round(USUAL.hard() * part));
+        return new Counts((int) Math.round(USUAL.easy() * part), (int) Math.round(USUAL.medium() * part), (int)
+                Math.round(USUAL.hard() * part));
     }
 
     /// @param day empty on a day off
@@ -84,14 +81,13 @@ public final class PlanJson {
         node.put("kind", session.kind().id());
         node.put("round", session.round().id());
         Discipline discipline = Discipline.of(session.round());
-        node.put(
-                "discipline",
-                discipline == Discipline.BEHAVIORAL ? "behavioural" : discipline.id());
+        node.put("discipline", discipline == Discipline.BEHAVIORAL ? "behavioural" : discipline.id());
         node.put("title", session.title());
         node.put("minutes", session.minutes());
         node.set(
                 "items",
-                JSON.valueToTree(session.items().stream().map(ExerciseId::shortText).toList()));
+                JSON.valueToTree(
+                        session.items().stream().map(ExerciseId::shortText).toList()));
         node.put("link", session.link().orElse(null));
         return node;
     }

@@ -67,29 +67,26 @@ public final class PlanPages implements Routes {
 
     private void show(Visit visit, Context context, TargetForm form, Form adding) {
         Optional<StoredTarget> target = visit.journal().entries(Kind.TARGET).only();
-        List<OwnExercise> own =
-                visit.journal().entries(Kind.OWN_EXERCISE).current().stream()
-                        .map(Entry::body)
-                        .toList();
-        var view =
-                new PlanView(
-                        form,
-                        adding,
-                        visit.next().now().filter(NextStep::listed),
-                        target.map(there -> plans.of(visit).plan(there)),
-                        lists.of(visit).open().toList(),
-                        plans.of(visit).exercises(),
-                        own,
-                        plans.of(visit).topics(),
-                        interviews(visit).notice(target),
-                        lists.of(visit).fixed(),
-                        plans.of(visit).reasons(target),
-                        target.flatMap(plans.of(visit)::progress));
+        List<OwnExercise> own = visit.journal().entries(Kind.OWN_EXERCISE).current().stream()
+                .map(Entry::body)
+                .toList();
+        var view = new PlanView(
+                form,
+                adding,
+                visit.next().now().filter(NextStep::listed),
+                target.map(there -> plans.of(visit).plan(there)),
+                lists.of(visit).open().toList(),
+                plans.of(visit).exercises(),
+                own,
+                plans.of(visit).topics(),
+                interviews(visit).notice(target),
+                lists.of(visit).fixed(),
+                plans.of(visit).reasons(target),
+                target.flatMap(plans.of(visit)::progress));
         templates.show(context, "plan/plan", "Plan", Chrome.Section.TODAY, view);
     }
 
-    private void refuse(
-            Visit visit, Context context, TargetForm form, TargetWords.UnclearException why) {
+    private void refuse(Visit visit, Context context, TargetForm form, TargetWords.UnclearException why) {
         form.fields().accept(why.field(), why.reading());
         context.status(HttpStatus.UNPROCESSABLE_CONTENT);
         show(visit, context, form, OwnExerciseForm.empty());
@@ -106,7 +103,8 @@ public final class PlanPages implements Routes {
                     visit.journal()
                             .entries(Kind.TARGET)
                             .only()
-                            .map(before -> read.replacing(before, plans.of(visit).today()))
+                            .map(before ->
+                                    read.replacing(before, plans.of(visit).today()))
                             .orElse(read));
         } catch (TargetWords.UnclearException e) {
             refuse(visit, context, TargetForm.typed(context, plans.of(visit)), e);
@@ -123,28 +121,19 @@ public final class PlanPages implements Routes {
     private void planForInterview(Context context) {
         Visit visit = house.visit(context);
         String id = Forms.text(context, "application", 40);
-        Interview interview =
-                interviews(visit).all().stream()
-                        .filter(each -> each.application().equals(id))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        409,
-                                        "No interview",
-                                        "This application has no interview ahead. Enter its date"
-                                                + " first."));
+        Interview interview = interviews(visit).all().stream()
+                .filter(each -> each.application().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(
+                        409, "No interview", "This application has no interview ahead. Enter its date" + " first."));
         Optional<StoredTarget> before = visit.journal().entries(Kind.TARGET).only();
         if (before.isEmpty()) {
             context.redirect(
-                    "/welcome?company="
-                            + interview.slug().map(Slug::text).orElse("")
-                            + "&date="
-                            + interview.date(),
+                    "/welcome?company=" + interview.slug().map(Slug::text).orElse("") + "&date=" + interview.date(),
                     HttpStatus.SEE_OTHER);
             return;
         }
-        StoredTarget target =
-                interview.target(before.get(), plans.of(visit).today(), clock.instant());
+        StoredTarget target = interview.target(before.get(), plans.of(visit).today(), clock.instant());
         try {
             save(visit, context, target);
         } catch (TargetWords.UnclearException e) {
@@ -154,24 +143,17 @@ public final class PlanPages implements Routes {
 
     private void calendar(Context context) {
         Visit visit = house.visit(context);
-        StoredTarget target =
-                visit.journal()
-                        .entries(Kind.TARGET)
-                        .only()
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        404,
-                                        "No plan yet",
-                                        "You don't have a plan yet. Make one on the Plan page."));
+        StoredTarget target = visit.journal()
+                .entries(Kind.TARGET)
+                .only()
+                .orElseThrow(
+                        () -> new Refusal(404, "No plan yet", "You don't have a plan yet. Make one on the Plan page."));
         switch (plans.of(visit).plan(target)) {
-            case PlanOutcome.Refused(String sentence) ->
-                    throw new Refusal(409, "No plan", sentence);
+            case PlanOutcome.Refused(String sentence) -> throw new Refusal(409, "No plan", sentence);
             case Plan plan ->
-                    context.contentType("text/calendar; charset=utf-8")
-                            .header("Content-Disposition", "attachment; filename=onsite.ics")
-                            .result(
-                                    PlanCalendar.of(
-                                            plan, target, visit.journal(), plans.of(visit)));
+                context.contentType("text/calendar; charset=utf-8")
+                        .header("Content-Disposition", "attachment; filename=onsite.ics")
+                        .result(PlanCalendar.of(plan, target, visit.journal(), plans.of(visit)));
         }
     }
 
@@ -186,7 +168,9 @@ public final class PlanPages implements Routes {
             show(visit, context, form);
             return;
         }
-        visit.journal().entries(Kind.OWN_EXERCISE).put(id, exercise.get(), exercise.get().at());
+        visit.journal()
+                .entries(Kind.OWN_EXERCISE)
+                .put(id, exercise.get(), exercise.get().at());
         context.redirect(PATH + "#own", HttpStatus.SEE_OTHER);
     }
 

@@ -17,8 +17,7 @@ import onsite.coach.plan.StudyPhase;
 
 /// A plan on a terminal: a line for each session, aligned.
 public final class PlanText {
-    private static final DateTimeFormatter DAY =
-            DateTimeFormatter.ofPattern("EEE, MMM d", Locale.US);
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE, MMM d", Locale.US);
     private static final int LABEL = 10;
     private static final int DATE = 12;
     private static final int MINUTES = 3;
@@ -28,14 +27,12 @@ public final class PlanText {
 
     public static void print(Plan plan, Optional<ListProgress> list, Terminal terminal) {
         PrintStream out = terminal.out();
-        out.println(
-                terminal.paint()
-                        .strong(
-                                Words.count(plan.days().size(), "study day", "study days")
-                                        + " of "
-                                        + duration(plan.target().minutesADay())
-                                        + " until your interview on "
-                                        + plan.target().date()));
+        out.println(terminal.paint()
+                .strong(Words.count(plan.days().size(), "study day", "study days")
+                        + " of "
+                        + duration(plan.target().minutesADay())
+                        + " until your interview on "
+                        + plan.target().date()));
         out.println(Text.padded("target", LABEL) + plan.target().loop().name());
         out.println(Text.padded("planned", LABEL) + plan.planned().words());
         list.ifPresent(each -> out.println(Text.padded("list", LABEL) + each.words()));
@@ -58,12 +55,8 @@ public final class PlanText {
     public static void today(Plan plan, Optional<PlanDay> day, Terminal terminal) {
         long left = ChronoUnit.DAYS.between(plan.from(), plan.target().date());
         terminal.out()
-                .println(
-                        terminal.paint()
-                                .strong(
-                                        left == 1
-                                                ? "Your interview is tomorrow"
-                                                : left + " days until your interview"));
+                .println(terminal.paint()
+                        .strong(left == 1 ? "Your interview is tomorrow" : left + " days until your interview"));
         if (day.isEmpty()) {
             terminal.out().println("Today is a day off.");
         } else if (day.get().sessions().isEmpty()) {
@@ -75,15 +68,14 @@ public final class PlanText {
 
     private static void standing(Plan plan, PrintStream out) {
         var standing = plan.standing();
-        out.println(
-                Text.padded("so far", LABEL)
-                        + duration(standing.actualMinutes())
-                        + " of "
-                        + duration(standing.expectedMinutes())
-                        + ", "
-                        + standing.actualExercises()
-                        + " of "
-                        + Words.count(standing.expectedExercises(), "problem", "problems"));
+        out.println(Text.padded("so far", LABEL)
+                + duration(standing.actualMinutes())
+                + " of "
+                + duration(standing.expectedMinutes())
+                + ", "
+                + standing.actualExercises()
+                + " of "
+                + Words.count(standing.expectedExercises(), "problem", "problems"));
     }
 
     private static void paragraphs(String label, List<String> sentences, PrintStream out) {
@@ -101,12 +93,11 @@ public final class PlanText {
             int width = Terminal.WIDTH - DATE - MINUTES - 2 - KIND;
             String link = session.link().map(to -> " " + to).orElse("");
             terminal.out()
-                    .println(
-                            Text.padded(start, DATE)
-                                    + Text.right(String.valueOf(session.minutes()), MINUTES)
-                                    + "  "
-                                    + terminal.paint().faint(Text.padded(kind, KIND))
-                                    + Text.cut(session.title() + link, width));
+                    .println(Text.padded(start, DATE)
+                            + Text.right(String.valueOf(session.minutes()), MINUTES)
+                            + "  "
+                            + terminal.paint().faint(Text.padded(kind, KIND))
+                            + Text.cut(session.title() + link, width));
             start = "";
         }
     }

@@ -63,23 +63,16 @@ public record PlanView(
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put(
                 "Time left",
-                Words.count(plan.days().size(), "study day", "study days")
-                        + ", "
-                        + Words.minutes(plan.minutes()));
-        String problems =
-                Stream.of(plan.planned().words().split(", ", -1))
-                        .filter(count -> !count.startsWith("0 "))
-                        .collect(Collectors.joining(", "));
+                Words.count(plan.days().size(), "study day", "study days") + ", " + Words.minutes(plan.minutes()));
+        String problems = Stream.of(plan.planned().words().split(", ", -1))
+                .filter(count -> !count.startsWith("0 "))
+                .collect(Collectors.joining(", "));
         if (!problems.isEmpty()) {
             facts.put("Planned problems", problems);
         }
         if (standing.studyDays() > 0) {
-            facts.put(
-                    "Goal before today",
-                    fact(standing.expectedMinutes(), standing.expectedExercises()));
-            facts.put(
-                    "Done before today",
-                    fact(standing.actualMinutes(), standing.actualExercises()));
+            facts.put("Goal before today", fact(standing.expectedMinutes(), standing.expectedExercises()));
+            facts.put("Done before today", fact(standing.actualMinutes(), standing.actualExercises()));
         }
         return facts;
     }
@@ -95,9 +88,7 @@ public record PlanView(
     public static SortedMap<LocalDate, List<PlanDay>> weeks(Plan plan) {
         var monday = TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY);
         return plan.days().stream()
-                .collect(
-                        Collectors.groupingBy(
-                                day -> day.date().with(monday), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(day -> day.date().with(monday), TreeMap::new, Collectors.toList()));
     }
 
     /// Such as `Next week` or `Week of Jan 4`.
@@ -105,17 +96,12 @@ public record PlanView(
         if (!monday.isAfter(plan.from())) {
             return "This week";
         }
-        return monday.minusWeeks(1).isAfter(plan.from())
-                ? "Week of " + date(monday, "MMM d")
-                : "Next week";
+        return monday.minusWeeks(1).isAfter(plan.from()) ? "Week of " + date(monday, "MMM d") : "Next week";
     }
 
     /// Such as `Foundations, Practice`.
     public static String phases(List<PlanDay> week) {
-        return week.stream()
-                .map(day -> day.phase().label())
-                .distinct()
-                .collect(Collectors.joining(", "));
+        return week.stream().map(day -> day.phase().label()).distinct().collect(Collectors.joining(", "));
     }
 
     public List<Step> steps(Plan plan, PlanDay day) {
@@ -127,11 +113,11 @@ public record PlanView(
             case "retry" -> "Try again";
             case "review" -> "Review";
             case "new" ->
-                    step.ids().stream()
-                            .findFirst()
-                            .flatMap(exercises::find)
-                            .map(TodayPages::note)
-                            .orElse("");
+                step.ids().stream()
+                        .findFirst()
+                        .flatMap(exercises::find)
+                        .map(TodayPages::note)
+                        .orElse("");
             default -> ""; // the title says it
         };
     }

@@ -54,8 +54,7 @@ public final class Planning {
     /// A company that asks about one of these topics also asks its rarer problems.
     private static final Set<String> SPECIAL = Set.of("bits", "geometry", "shortest-path");
 
-    private static final Typical NOTHING_TYPICAL =
-            new Typical(Set.of(), Set.of(), Set.of(), Set.of());
+    private static final Typical NOTHING_TYPICAL = new Typical(Set.of(), Set.of(), Set.of(), Set.of());
 
     private final InterviewContent interviews;
     private final PracticeHistory practice;
@@ -88,8 +87,7 @@ public final class Planning {
     /// For commands.
     static Planning open(Surroundings surroundings, Store store) {
         Content content = surroundings.everything();
-        return new Planning(
-                content, surroundings.practice(content, store.journal()), surroundings.clock());
+        return new Planning(content, surroundings.practice(content, store.journal()), surroundings.clock());
     }
 
     Exercises exercises() {
@@ -147,12 +145,11 @@ public final class Planning {
         if (before.isPresent() && before.get().asked().equals(asked)) {
             return before.get().outcome();
         }
-        PlanOutcome outcome =
-                Planner.plan(
-                        target(target),
-                        catalog(asked.exercises(), target),
-                        practice.history(target.startedOn(), clock.instant()),
-                        asked.today());
+        PlanOutcome outcome = Planner.plan(
+                target(target),
+                catalog(asked.exercises(), target),
+                practice.history(target.startedOn(), clock.instant()),
+                asked.today());
         last = Optional.of(new Answered(asked, outcome));
         return outcome;
     }
@@ -163,9 +160,8 @@ public final class Planning {
         return new Asked(
                 target,
                 all.all()
-                        .filter(each ->
-                                !all.isBuiltElsewhere(each.id())
-                                        || practice.now().isDone(each.id()))
+                        .filter(each -> !all.isBuiltElsewhere(each.id())
+                                || practice.now().isDone(each.id()))
                         .toList(),
                 today());
     }
@@ -174,17 +170,15 @@ public final class Planning {
     /// ask. What comes first has long been well known, is on several lists, and several companies
     /// ask it.
     private PlanCatalog catalog(List<Exercise> all, StoredTarget target) {
-        Typical typical =
-                target.company()
-                        .flatMap(interviews::company)
-                        .map(Company::typical)
-                        .orElse(NOTHING_TYPICAL);
-        Set<String> others =
-                interviews.questions().themes().stream()
-                        .filter(theme -> theme.frequency(target.level()) == Frequency.NONE)
-                        .map(Theme::id)
-                        .filter(theme -> !typical.themes().contains(theme))
-                        .collect(Collectors.toSet());
+        Typical typical = target.company()
+                .flatMap(interviews::company)
+                .map(Company::typical)
+                .orElse(NOTHING_TYPICAL);
+        Set<String> others = interviews.questions().themes().stream()
+                .filter(theme -> theme.frequency(target.level()) == Frequency.NONE)
+                .map(Theme::id)
+                .filter(theme -> !typical.themes().contains(theme))
+                .collect(Collectors.toSet());
         boolean hasTimeForAll = target.startedOn().plusWeeks(6).isBefore(target.date());
         Optional<KnownList> list = list(target);
         Set<ExerciseId> listed = new HashSet<>();
@@ -199,21 +193,18 @@ public final class Planning {
                 continue;
             }
             int place = place(exercise);
-            boolean known = place >= 0 && target.known().contains(roadmap.get(place).id());
-            boolean foreign =
-                    exercise.id().is(ExerciseId.QUESTION)
-                            && !typical.questions().contains(exercise.id().slug())
-                            && others.containsAll(exercise.topics());
+            boolean known =
+                    place >= 0 && target.known().contains(roadmap.get(place).id());
+            boolean foreign = exercise.id().is(ExerciseId.QUESTION)
+                    && !typical.questions().contains(exercise.id().slug())
+                    && others.containsAll(exercise.topics());
             boolean named = typical.problems().contains(exercise.id().slug());
             boolean wanted = list.filter(each -> each.has(exercise)).isPresent();
-            boolean rare =
-                    !hasTimeForAll
-                            && (isSeldomAsked(exercise) || isAbout(exercise, "bits"))
-                            && !named
-                            && !wanted
-                            && exercise.topics().stream()
-                                    .filter(SPECIAL::contains)
-                                    .noneMatch(typical.topics()::contains);
+            boolean rare = !hasTimeForAll
+                    && (isSeldomAsked(exercise) || isAbout(exercise, "bits"))
+                    && !named
+                    && !wanted
+                    && exercise.topics().stream().filter(SPECIAL::contains).noneMatch(typical.topics()::contains);
             if (!known && !foreign && !rare && !exercise.rounds().isEmpty()) {
                 exercises.add(exercise);
                 places.put(exercise.id(), place);
@@ -234,14 +225,12 @@ public final class Planning {
         return exercises.stream()
                 .map(each -> {
                     int companies = companiesThatAsk.getOrDefault(each.id().slug(), 0);
-                    double obscurity =
-                            (CLASSICS + age(each)) / (1.0 + companies) / (1 + listsWith(each));
+                    double obscurity = (CLASSICS + age(each)) / (1.0 + companies) / (1 + listsWith(each));
                     return new Ranked(each, seldom.contains(each.id()), obscurity, companies);
                 })
-                .sorted(
-                        Comparator.comparing(Ranked::seldom)
-                                .thenComparingDouble(Ranked::obscurity)
-                                .thenComparingInt(each -> -each.companies()))
+                .sorted(Comparator.comparing(Ranked::seldom)
+                        .thenComparingDouble(Ranked::obscurity)
+                        .thenComparingInt(each -> -each.companies()))
                 .map(Ranked::exercise)
                 .toList();
     }
@@ -253,7 +242,8 @@ public final class Planning {
 
     private long listsWith(Exercise exercise) {
         return listCounts.computeIfAbsent(
-                exercise.id(), _ -> lists.stream().filter(list -> list.has(exercise)).count());
+                exercise.id(),
+                _ -> lists.stream().filter(list -> list.has(exercise)).count());
     }
 
     List<KnownList> lists() {
@@ -310,10 +300,9 @@ public final class Planning {
         int last = -1;
         for (int i = 0; i < roadmap.size(); i++) {
             Roadmap.Topic topic = roadmap.get(i);
-            boolean belongs =
-                    exercise.id().is(ExerciseId.PROBLEM)
-                            ? topic.problems().contains(exercise.id().slug())
-                            : exercise.topics().contains(topic.id());
+            boolean belongs = exercise.id().is(ExerciseId.PROBLEM)
+                    ? topic.problems().contains(exercise.id().slug())
+                    : exercise.topics().contains(topic.id());
             // Whatever solves a graph problem, it doesn't come before graphs.
             belongs |= topic.id().equals("graphs") && exercise.topics().contains("graphs");
             if (belongs && (last <= 0 || !OTHER_WAYS.contains(topic.id()))) {

@@ -73,23 +73,20 @@ final class Ranking {
                 .all()
                 .filter(each -> !each.id().is(ExerciseId.CARD) && !remembered.isDone(each.id()))
                 .filter(each -> !practice.exercises().isBuiltElsewhere(each.id()))
-                .map(each ->
-                        new Ranked(
-                                each,
-                                company.filter(there -> asks(there, each.id())).isPresent(),
-                                planning.isAside(each)
-                                        || !loop.rounds().containsKey(Discipline.of(each)),
-                                planning.place(each)))
-                .sorted(
-                        Comparator.comparing((Ranked each) -> !(urgent && each.typical()))
-                                .thenComparing(each ->
-                                        planned.getOrDefault(each.exercise().id(), planned.size()))
-                                .thenComparing(each -> !each.typical())
-                                .thenComparing(Ranked::aside)
-                                .thenComparing(each -> !each.exercise().id().is(ExerciseId.PROBLEM))
-                                .thenComparing(each -> each.exercise().difficulty())
-                                .thenComparingInt(Ranked::place)
-                                .thenComparingInt(each -> Planning.age(each.exercise())))
+                .map(each -> new Ranked(
+                        each,
+                        company.filter(there -> asks(there, each.id())).isPresent(),
+                        planning.isAside(each) || !loop.rounds().containsKey(Discipline.of(each)),
+                        planning.place(each)))
+                .sorted(Comparator.comparing((Ranked each) -> !(urgent && each.typical()))
+                        .thenComparing(
+                                each -> planned.getOrDefault(each.exercise().id(), planned.size()))
+                        .thenComparing(each -> !each.typical())
+                        .thenComparing(Ranked::aside)
+                        .thenComparing(each -> !each.exercise().id().is(ExerciseId.PROBLEM))
+                        .thenComparing(each -> each.exercise().difficulty())
+                        .thenComparingInt(Ranked::place)
+                        .thenComparingInt(each -> Planning.age(each.exercise())))
                 .map(Ranked::exercise)
                 .toList();
     }

@@ -45,8 +45,7 @@ public final class Reasons {
 
     private String of(Exercise exercise) {
         return Stream.of(
-                        list.filter(each -> each.has(exercise))
-                                .map(each -> "On " + each.name() + "."),
+                        list.filter(each -> each.has(exercise)).map(each -> "On " + each.name() + "."),
                         company.filter(each -> Ranking.asks(each, exercise.id()))
                                 .map(each -> "Typical at " + each.name() + "."),
                         exercise.id().is(ExerciseId.PROBLEM)
@@ -57,50 +56,43 @@ public final class Reasons {
     }
 
     private static Optional<String> topic(Roadmap.Topic topic) {
-        String priority =
-                topic.priority()
-                        .map(each ->
-                                switch (each) {
-                                    case MUST -> ", a must at every level";
-                                    case SHOULD -> ", worth knowing";
-                                    case NICE -> ", only for some roles";
-                                })
-                        .orElse("");
+        String priority = topic.priority()
+                .map(each -> switch (each) {
+                    case MUST -> ", a must at every level";
+                    case SHOULD -> ", worth knowing";
+                    case NICE -> ", only for some roles";
+                })
+                .orElse("");
         return topic.asked()
-                .map(asked ->
-                        topic.name()
-                                + ": "
-                                + switch (asked) {
-                                    case OFTEN -> "asked often";
-                                    case SOMETIMES -> "asked sometimes";
-                                    case RARELY -> "rarely asked";
-                                    case ALMOST_NEVER -> "almost never asked";
-                                }
-                                + priority
-                                + ".");
+                .map(asked -> topic.name()
+                        + ": "
+                        + switch (asked) {
+                            case OFTEN -> "asked often";
+                            case SOMETIMES -> "asked sometimes";
+                            case RARELY -> "rarely asked";
+                            case ALMOST_NEVER -> "almost never asked";
+                        }
+                        + priority
+                        + ".");
     }
 
     /// Only where the content says how often.
     private Optional<String> theme(Exercise exercise) {
         return themes.stream()
-                .filter(theme ->
-                        exercise.rounds().contains(theme.round())
-                                && exercise.topics().contains(theme.id()))
-                .filter(theme ->
-                        theme.frequencies().containsKey(level)
-                                && theme.frequency(level) != Frequency.NONE)
+                .filter(theme -> exercise.rounds().contains(theme.round())
+                        && exercise.topics().contains(theme.id()))
+                .filter(theme -> theme.frequencies().containsKey(level) && theme.frequency(level) != Frequency.NONE)
                 .findFirst()
-                .map(theme ->
-                        theme.label()
-                                + ": "
-                                + switch (theme.frequency(level)) {
-                                    case VERY_HIGH -> "asked very often";
-                                    case HIGH -> "asked often";
-                                    case MEDIUM -> "asked sometimes";
-                                    case LOW, NONE -> "rarely asked";
-                                }
-                                + " at the "
-                                + level.id()
-                                + " level.");
+                .map(theme -> theme.label()
+                        + ": "
+                        + switch (theme.frequency(level)) {
+                            case VERY_HIGH -> "asked very often";
+                            case HIGH -> "asked often";
+                            case MEDIUM -> "asked sometimes";
+                            case LOW, NONE -> "rarely asked";
+                        }
+                        + " at the "
+                        + level.id()
+                        + " level.");
     }
 }

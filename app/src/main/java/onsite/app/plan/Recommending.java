@@ -34,18 +34,17 @@ import onsite.exercise.interview.RoundType;
 /// Decides what's up next, for every page: a group's homework, what's left of today's list, then
 /// follow-ups, then what [Suggestions] would add.
 public final class Recommending {
-    private static final NextStep GOOD_LUCK =
-            new NextStep(
-                    Optional.empty(),
-                    "Good luck!",
-                    "Your interview is today. Take a breath, and go through your checklist.",
-                    Sketch.named("mock"),
-                    10,
-                    "",
-                    "Open the checklist",
-                    "/day",
-                    Optional.empty(),
-                    true);
+    private static final NextStep GOOD_LUCK = new NextStep(
+            Optional.empty(),
+            "Good luck!",
+            "Your interview is today. Take a breath, and go through your checklist.",
+            Sketch.named("mock"),
+            10,
+            "",
+            "Open the checklist",
+            "/day",
+            Optional.empty(),
+            true);
 
     private final TodaysList list;
     private final PracticeHistory practice;
@@ -64,23 +63,17 @@ public final class Recommending {
         long newest = practice.newest();
         Remembered remembered = practice.now();
         Instant now = planning.now();
-        long due =
-                remembered.exercises().values().stream()
-                        .filter(known -> !known.dueAt(practice.zone()).isAfter(now))
-                        .count();
+        long due = remembered.exercises().values().stream()
+                .filter(known -> !known.dueAt(practice.zone()).isAfter(now))
+                .count();
         return latest.get(
-                List.of(
-                        newest,
-                        practice.newest(),
-                        due,
-                        now.truncatedTo(ChronoUnit.MINUTES),
-                        homework),
+                List.of(newest, practice.newest(), due, now.truncatedTo(ChronoUnit.MINUTES), homework),
                 () -> steps(remembered, homework));
     }
 
     private NextSteps steps(Remembered remembered, List<Assigned> homework) {
-        List<Step> listed =
-                Stream.concat(list.open(), list.followUps().stream().map(Line::step)).toList();
+        List<Step> listed = Stream.concat(list.open(), list.followUps().stream().map(Line::step))
+                .toList();
         List<NextStep> first = new ArrayList<>();
         FixedDates dates = list.fixed();
         dates.next(LocalDateTime.ofInstant(planning.now(), practice.zone()))
@@ -94,7 +87,8 @@ public final class Recommending {
     }
 
     private List<NextStep> assigned(List<Assigned> homework, Remembered remembered) {
-        Function<ExerciseId, Optional<Exercise>> exercises = practice.exercises().finder();
+        Function<ExerciseId, Optional<Exercise>> exercises =
+                practice.exercises().finder();
         List<NextStep> steps = new ArrayList<>();
         for (Assigned assigned : homework) {
             Optional<Exercise> found = exercises.apply(assigned.exercise());
@@ -109,29 +103,21 @@ public final class Recommending {
     private List<NextStep> more(List<Step> listed, Remembered remembered) {
         Set<String> addresses = listed.stream().map(Step::address).collect(Collectors.toSet());
         return described(
-                list.suggestions()
-                        .more(remembered)
-                        .filter(step -> !addresses.contains(step.address())),
+                list.suggestions().more(remembered).filter(step -> !addresses.contains(step.address())),
                 remembered,
                 false);
     }
 
     private List<NextStep> described(Stream<Step> steps, Remembered remembered, boolean listed) {
         Optional<Company> company = list.suggestions().company();
-        Function<ExerciseId, Optional<Exercise>> exercises = practice.exercises().finder();
-        return steps.map(step ->
-                        step.ids().stream()
-                                .findFirst()
-                                .filter(_ -> !step.kind().equals(Suggestions.CARDS))
-                                .flatMap(exercises)
-                                .map(each ->
-                                        exercise(
-                                                step,
-                                                each,
-                                                remembered,
-                                                typical(company, each),
-                                                listed))
-                                .orElseGet(() -> other(step, remembered, listed)))
+        Function<ExerciseId, Optional<Exercise>> exercises =
+                practice.exercises().finder();
+        return steps.map(step -> step.ids().stream()
+                        .findFirst()
+                        .filter(_ -> !step.kind().equals(Suggestions.CARDS))
+                        .flatMap(exercises)
+                        .map(each -> exercise(step, each, remembered, typical(company, each), listed))
+                        .orElseGet(() -> other(step, remembered, listed)))
                 .toList();
     }
 
@@ -148,13 +134,14 @@ public final class Recommending {
                 GOOD_LUCK.minutes(),
                 "",
                 interview ? GOOD_LUCK.button() : "Open",
-                interview ? GOOD_LUCK.address() : "/applications/" + date.application().id(),
+                interview
+                        ? GOOD_LUCK.address()
+                        : "/applications/" + date.application().id(),
                 Optional.empty(),
                 true);
     }
 
-    private NextStep exercise(
-            Step step, Exercise exercise, Remembered remembered, String note, boolean listed) {
+    private NextStep exercise(Step step, Exercise exercise, Remembered remembered, String note, boolean listed) {
         return new NextStep(
                 Optional.of(exercise.id()),
                 TodaysList.round(step).isPresent() ? step.title() : exercise.name(),
@@ -194,28 +181,18 @@ public final class Recommending {
 
     private static String aboutCards(Step step, CardQueue queue) {
         boolean isAll = !queue.due().isEmpty() && step.exercises().size() == queue.left();
-        return (isAll ? queue.words() : "Short questions")
-                + ". The ones you know come back less and less often.";
+        return (isAll ? queue.words() : "Short questions") + ". The ones you know come back less and less often.";
     }
 
     private NextStep other(Step step, Remembered remembered, boolean listed) {
         record Look(String text, String sketch, String button) {}
         Optional<RoundType> round = TodaysList.round(step);
-        Look look =
-                switch (step.kind()) {
-                    case Suggestions.CARDS ->
-                            new Look(
-                                    aboutCards(step, list.suggestions().queue(remembered)),
-                                    "card",
-                                    "Start");
-                    case TodaysList.FOLLOW_UP ->
-                            new Look(aboutFollowUp(list.urgency(step)), "letter", "Open");
-                    default ->
-                            new Look(
-                                    round.isPresent() ? "The clock starts when you do." : "",
-                                    "mock",
-                                    "Start");
-                };
+        Look look = switch (step.kind()) {
+            case Suggestions.CARDS ->
+                new Look(aboutCards(step, list.suggestions().queue(remembered)), "card", "Start");
+            case TodaysList.FOLLOW_UP -> new Look(aboutFollowUp(list.urgency(step)), "letter", "Open");
+            default -> new Look(round.isPresent() ? "The clock starts when you do." : "", "mock", "Start");
+        };
         return new NextStep(
                 step.ids().stream().findFirst(),
                 step.title(),

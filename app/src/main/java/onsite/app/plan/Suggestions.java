@@ -53,9 +53,7 @@ final class Suggestions {
                         due(queue),
                         unfinished(remembered),
                         fresh(untried, each -> each.id().is(ExerciseId.PROBLEM)),
-                        fresh(
-                                untried,
-                                each -> interview && each.rounds().contains(RoundType.BEHAVIORAL)))
+                        fresh(untried, each -> interview && each.rounds().contains(RoundType.BEHAVIORAL)))
                 .flatMap(steps -> steps.limit(1))
                 .toList();
     }
@@ -76,13 +74,10 @@ final class Suggestions {
     }
 
     private static Stream<Step> cards(CardQueue queue) {
-        List<ExerciseId> cards =
-                Stream.concat(queue.due().stream(), queue.fresh().stream())
-                        .map(card -> ExerciseId.card(card.id()))
-                        .toList();
-        return queue.left() == 0
-                ? Stream.empty()
-                : Stream.of(cards(cards, Math.ceilDiv(cards.size() * 2, 3)));
+        List<ExerciseId> cards = Stream.concat(queue.due().stream(), queue.fresh().stream())
+                .map(card -> ExerciseId.card(card.id()))
+                .toList();
+        return queue.left() == 0 ? Stream.empty() : Stream.of(cards(cards, Math.ceilDiv(cards.size() * 2, 3)));
     }
 
     private Stream<Step> due(CardQueue queue) {
@@ -106,7 +101,8 @@ final class Suggestions {
 
     /// The start of the day of the next interview among the applications.
     Optional<Instant> interviewDay() {
-        return ranking.sooner().map(interview -> interview.date().atStartOfDay(zone).toInstant());
+        return ranking.sooner()
+                .map(interview -> interview.date().atStartOfDay(zone).toInstant());
     }
 
     Optional<Company> company() {
@@ -114,8 +110,7 @@ final class Suggestions {
     }
 
     CardQueue queue(Remembered remembered) {
-        return CardQueue.of(
-                remembered, OwnDeck.with(decks, journal), exercises, planning.now(), zone);
+        return CardQueue.of(remembered, OwnDeck.with(decks, journal), exercises, planning.now(), zone);
     }
 
     static Step step(Session.Kind kind, Exercise exercise) {

@@ -45,25 +45,25 @@ public record TargetForm(
     static TargetForm of(Optional<StoredTarget> target, Planning planning) {
         return form(
                 planning,
-                company ->
-                        target.flatMap(StoredTarget::company)
-                                .filter(slug -> slug.text().equals(company))
-                                .isPresent(),
-                level -> target.map(StoredTarget::level).orElse(Level.SENIOR).id().equals(level),
+                company -> target.flatMap(StoredTarget::company)
+                        .filter(slug -> slug.text().equals(company))
+                        .isPresent(),
+                level -> target.map(StoredTarget::level)
+                        .orElse(Level.SENIOR)
+                        .id()
+                        .equals(level),
                 target.map(there -> there.date().toString())
                         .orElse(planning.today().plusWeeks(12).toString()),
                 target.map(there -> hours(there.minutesADay())).orElse("3"),
-                day ->
-                        target.map(there -> there.daysOff().contains(DayOfWeek.valueOf(day)))
-                                .orElse(false),
+                day -> target.map(there -> there.daysOff().contains(DayOfWeek.valueOf(day)))
+                        .orElse(false),
                 target.stream()
                         .flatMap(there -> there.datesOff().stream())
                         .map(LocalDate::toString)
                         .collect(Collectors.joining(", ")),
-                language ->
-                        target.stream()
-                                .flatMap(there -> there.languages().stream())
-                                .anyMatch(l -> l.id().equals(language)),
+                language -> target.stream()
+                        .flatMap(there -> there.languages().stream())
+                        .anyMatch(l -> l.id().equals(language)),
                 topic -> target.map(there -> there.known().contains(topic)).orElse(false),
                 target.flatMap(StoredTarget::list).orElse("")::equals);
     }
@@ -119,16 +119,16 @@ public record TargetForm(
                 planning.companies().stream()
                         .map(c -> option(c.slug().text(), c.name(), company))
                         .toList(),
-                Stream.of(Level.values()).map(l -> option(l.id(), l.label(), level)).toList(),
+                Stream.of(Level.values())
+                        .map(l -> option(l.id(), l.label(), level))
+                        .toList(),
                 new Form(Map.of("date", date, "hours", hours, "dates-off", datesOff)),
                 Stream.of(DayOfWeek.values())
-                        .map(day ->
-                                option(
-                                        day.name(),
-                                        day.getDisplayName(TextStyle.SHORT, Locale.US),
-                                        dayOff))
+                        .map(day -> option(day.name(), day.getDisplayName(TextStyle.SHORT, Locale.US), dayOff))
                         .toList(),
-                Stream.of(Language.values()).map(l -> option(l.id(), l.label(), language)).toList(),
+                Stream.of(Language.values())
+                        .map(l -> option(l.id(), l.label(), language))
+                        .toList(),
                 planning.topics().entrySet().stream()
                         .map(topic -> option(topic.getKey(), topic.getValue(), known))
                         .toList(),
@@ -142,8 +142,6 @@ public record TargetForm(
     }
 
     private static String hours(int minutes) {
-        return minutes % 60 == 0
-                ? String.valueOf(minutes / 60)
-                : String.valueOf(Math.round(minutes / 0.6) / 100.0);
+        return minutes % 60 == 0 ? String.valueOf(minutes / 60) : String.valueOf(Math.round(minutes / 0.6) / 100.0);
     }
 }

@@ -87,10 +87,9 @@ public record TargetWords(
             LocalDate today,
             Instant now) {
         LocalDate on = date(before, today);
-        LocalDate startedOn =
-                before.filter(target -> target.date().equals(on))
-                        .map(StoredTarget::startedOn)
-                        .orElse(today);
+        LocalDate startedOn = before.filter(target -> target.date().equals(on))
+                .map(StoredTarget::startedOn)
+                .orElse(today);
         SortedSet<DayOfWeek> weekdays = new TreeSet<>();
         SortedSet<LocalDate> dates = new TreeSet<>();
         for (String word : words(daysOff.replaceAll(", *([0-9]{4})(?![-/.0-9])", " $1"))) {
@@ -124,18 +123,16 @@ public record TargetWords(
             return before.filter(_ -> word.isEmpty()).flatMap(StoredTarget::list);
         }
         List<String> ids = lists.stream().map(KnownList::id).toList();
-        return Optional.of(
-                ids.stream()
-                        .filter(id -> id.replace("-", "").equals(word))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new UnclearException(
-                                        "list",
-                                        "There's no list called "
-                                                + Wording.quoted(list.strip())
-                                                + ". Use "
-                                                + String.join(", ", ids)
-                                                + " or none.")));
+        return Optional.of(ids.stream()
+                .filter(id -> id.replace("-", "").equals(word))
+                .findFirst()
+                .orElseThrow(() -> new UnclearException(
+                        "list",
+                        "There's no list called "
+                                + Wording.quoted(list.strip())
+                                + ". Use "
+                                + String.join(", ", ids)
+                                + " or none.")));
     }
 
     private Optional<Slug> company(Optional<StoredTarget> before, Collection<Company> companies) {
@@ -146,35 +143,30 @@ public record TargetWords(
             case "" -> before.flatMap(StoredTarget::company);
             case "large" -> Optional.empty();
             case "startup" -> Optional.of(named("startups", companies).slug());
-            default ->
-                    throw new UnclearException(
-                            "'" + kind + "' isn't a kind of company. Use large or startup.");
+            default -> throw new UnclearException("'" + kind + "' isn't a kind of company. Use large or startup.");
         };
     }
 
     private static Company named(String word, Collection<Company> companies) {
         String asked = word.toLowerCase(Locale.ROOT);
         return companies.stream()
-                .filter(company ->
-                        company.slug().text().equals(asked)
-                                || company.name().toLowerCase(Locale.ROOT).equals(asked))
+                .filter(company -> company.slug().text().equals(asked)
+                        || company.name().toLowerCase(Locale.ROOT).equals(asked))
                 .findFirst()
-                .orElseThrow(() ->
-                        new UnclearException(
-                                "There's no company called "
-                                        + Wording.quoted(word)
-                                        + Wording.nearest(
-                                                        asked,
-                                                        companies.stream()
-                                                                .map(each -> each.slug().text())
-                                                                .toList())
-                                                .map(near -> "; did you mean " + near + "?")
-                                                .orElse(".")
-                                        + " Choose one of "
-                                        + companies.stream()
-                                                .map(company -> company.slug().text())
-                                                .collect(Collectors.joining(", "))
-                                        + "."));
+                .orElseThrow(() -> new UnclearException("There's no company called "
+                        + Wording.quoted(word)
+                        + Wording.nearest(
+                                        asked,
+                                        companies.stream()
+                                                .map(each -> each.slug().text())
+                                                .toList())
+                                .map(near -> "; did you mean " + near + "?")
+                                .orElse(".")
+                        + " Choose one of "
+                        + companies.stream()
+                                .map(company -> company.slug().text())
+                                .collect(Collectors.joining(", "))
+                        + "."));
     }
 
     private Level level(Optional<StoredTarget> before) {
@@ -182,11 +174,8 @@ public record TargetWords(
             return before.map(StoredTarget::level).orElse(Level.SENIOR);
         }
         return Level.of(level.strip().toLowerCase(Locale.ROOT))
-                .orElseThrow(() ->
-                        new UnclearException(
-                                "level",
-                                Wording.quoted(level.strip())
-                                        + " isn't a level. Use junior, senior or staff."));
+                .orElseThrow(() -> new UnclearException(
+                        "level", Wording.quoted(level.strip()) + " isn't a level. Use junior, senior or staff."));
     }
 
     private LocalDate date(Optional<StoredTarget> before, LocalDate today) {
@@ -200,23 +189,18 @@ public record TargetWords(
             return today.plusWeeks(wholeWeeks());
         }
         return before.map(StoredTarget::date)
-                .orElseThrow(() ->
-                        new UnclearException(
-                                "date",
-                                "When is your interview? Give a date, such as "
-                                        + today.plusWeeks(12)
-                                        + ", or a number of weeks."));
+                .orElseThrow(() -> new UnclearException(
+                        "date",
+                        "When is your interview? Give a date, such as "
+                                + today.plusWeeks(12)
+                                + ", or a number of weeks."));
     }
 
     private int wholeWeeks() {
         return Typed.count(weeks, 1, WEEKS_MOST)
                 .found()
-                .orElseThrow(() ->
-                        new UnclearException(
-                                Wording.quoted(weeks.strip())
-                                        + " isn't a number of weeks. Use 1 to "
-                                        + WEEKS_MOST
-                                        + "."));
+                .orElseThrow(() -> new UnclearException(
+                        Wording.quoted(weeks.strip()) + " isn't a number of weeks. Use 1 to " + WEEKS_MOST + "."));
     }
 
     private int minutes(Optional<StoredTarget> before) {
@@ -224,18 +208,17 @@ public record TargetWords(
             return before.get().minutesADay();
         }
         if (hours.isBlank()) {
-            throw new UnclearException(
-                    "hours", "How many hours a day do you have? Enter a number such as 3 or 1.5.");
+            throw new UnclearException("hours", "How many hours a day do you have? Enter a number such as 3 or 1.5.");
         }
-        int minutes = (int) value("hours", Typed.duration(hours, ChronoUnit.HOURS)).toMinutes();
+        int minutes =
+                (int) value("hours", Typed.duration(hours, ChronoUnit.HOURS)).toMinutes();
         if (minutes == 0) {
             throw new UnclearException("hours", TargetCheck.ofTime(minutes).orElseThrow());
         }
         return minutes;
     }
 
-    private static <T> SortedSet<T> each(
-            String list, Optional<SortedSet<T>> before, Function<String, T> read) {
+    private static <T> SortedSet<T> each(String list, Optional<SortedSet<T>> before, Function<String, T> read) {
         return list.isBlank()
                 ? before.orElseGet(TreeSet::new)
                 : words(list).stream().map(read).collect(Collectors.toCollection(TreeSet::new));
@@ -243,21 +226,14 @@ public record TargetWords(
 
     private static Language language(String word) {
         return Language.of(word)
-                .orElseThrow(() ->
-                        new UnclearException(
-                                Wording.quoted(word)
-                                        + " isn't a language that Onsite supports. Use java, python"
-                                        + " or go."));
+                .orElseThrow(() -> new UnclearException(
+                        Wording.quoted(word) + " isn't a language that Onsite supports. Use java, python" + " or go."));
     }
 
     private static String topic(String word, SortedSet<String> topics) {
         if (!topics.contains(word)) {
             throw new UnclearException(
-                    "There's no topic called "
-                            + Wording.quoted(word)
-                            + ". Use "
-                            + String.join(", ", topics)
-                            + ".");
+                    "There's no topic called " + Wording.quoted(word) + ". Use " + String.join(", ", topics) + ".");
         }
         return word;
     }
@@ -281,8 +257,8 @@ public record TargetWords(
     private static LocalDate dayOff(String word, LocalDate today) {
         Reading<LocalDate> reading = Typed.date(word, today);
         return reading.found()
-                .orElseThrow(() ->
-                        new UnclearException(
+                .orElseThrow(
+                        () -> new UnclearException(
                                 "dates-off",
                                 reading instanceof Reading.Question<LocalDate>
                                         ? reading.problem()

@@ -40,14 +40,11 @@ public final class TodayCommand implements Callable<Integer> {
                         .lines()
                         .forEach(surroundings.terminal().out()::println);
             }
-            StoredTarget target =
-                    store.journal()
-                            .entries(Kind.TARGET)
-                            .only()
-                            .orElseThrow(() ->
-                                    new BadInput(
-                                            "You haven't set a target yet. Run ./onsite and open the Plan"
-                                                    + " page, or try ./onsite plan --weeks 12 --hours 3."));
+            StoredTarget target = store.journal()
+                    .entries(Kind.TARGET)
+                    .only()
+                    .orElseThrow(() -> new BadInput("You haven't set a target yet. Run ./onsite and open the Plan"
+                            + " page, or try ./onsite plan --weeks 12 --hours 3."));
             switch (planning.plan(target)) {
                 case PlanOutcome.Refused(String sentence) -> throw new BadInput(sentence);
                 case Plan plan -> show(plan, planning, target);
@@ -57,8 +54,9 @@ public final class TodayCommand implements Callable<Integer> {
     }
 
     private void show(Plan plan, Planning planning, StoredTarget target) {
-        Optional<PlanDay> today =
-                plan.days().stream().filter(day -> day.date().equals(planning.today())).findFirst();
+        Optional<PlanDay> today = plan.days().stream()
+                .filter(day -> day.date().equals(planning.today()))
+                .findFirst();
         if (json) {
             surroundings.terminal().out().println(PlanJson.today(plan, planning.today(), today));
         } else {
@@ -68,12 +66,11 @@ public final class TodayCommand implements Callable<Integer> {
     }
 
     private void prepare(PlanDay day, StoredTarget target) {
-        List<Slug> problems =
-                day.sessions().stream()
-                        .flatMap(session -> session.items().stream())
-                        .filter(id -> id.is(ExerciseId.PROBLEM))
-                        .map(ExerciseId::slug)
-                        .toList();
+        List<Slug> problems = day.sessions().stream()
+                .flatMap(session -> session.items().stream())
+                .filter(id -> id.is(ExerciseId.PROBLEM))
+                .map(ExerciseId::slug)
+                .toList();
         Language language = target.languages().stream().findFirst().orElse(Language.JAVA);
         new ProblemPreparation(problems, language).begin(surroundings);
     }

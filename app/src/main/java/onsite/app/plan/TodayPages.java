@@ -48,8 +48,7 @@ public final class TodayPages implements Routes {
     private final Executor whenJudgeIsOpen;
 
     /// Generated tests stay on disk, so each problem is prepared only once.
-    private final PerPerson<Set<ExerciseId>> prepared =
-            new PerPerson<>(_ -> ConcurrentHashMap.newKeySet());
+    private final PerPerson<Set<ExerciseId>> prepared = new PerPerson<>(_ -> ConcurrentHashMap.newKeySet());
 
     /// @param assigned by the teachers of a group
     /// @param whenJudgeIsOpen delays a task, because opening the judge would slow the first page
@@ -88,37 +87,33 @@ public final class TodayPages implements Routes {
         List<Line> practice = lists.of(visit).lines();
         List<Line> lines = Stream.concat(practice.stream(), followUps.stream()).toList();
         Optional<NextStep> next = visit.next().now();
-        Optional<Step> now =
-                lines.stream()
-                        .filter(line -> !line.done())
-                        .map(Line::step)
-                        .findFirst()
-                        .filter(step ->
-                                next.map(NextStep::address).equals(Optional.of(step.address())));
+        Optional<Step> now = lines.stream()
+                .filter(line -> !line.done())
+                .map(Line::step)
+                .findFirst()
+                .filter(step -> next.map(NextStep::address).equals(Optional.of(step.address())));
         Optional<Step> own = now.filter(step -> !step.kind().equals(TodaysList.FOLLOW_UP));
         String rest = practice.isEmpty() && target.isPresent() ? "Day off" : "All done";
-        var view =
-                new TodayView(
-                        next,
-                        now.map(plans.of(visit).reasons(target)::of).orElse(""),
-                        next.filter(NextStep::listed).isPresent() ? "" : rest,
-                        own.filter(step -> !step.kind().equals(Suggestions.CARDS))
-                                .filter(step -> !step.exercises().isEmpty())
-                                .isPresent(),
-                        own.filter(step -> step.exercises().isEmpty()).isPresent(),
-                        lists.of(visit).fixed().withinAWeek(),
-                        lines.stream()
-                                .map(line -> row(visit, line, now, remembered, today))
-                                .toList(),
-                        summary(lines),
-                        target.map(there -> tomorrow(visit, there, today)).orElse(""),
-                        target.filter(there -> there.date().isAfter(today))
-                                .map(there -> countdown(visit, there, today)),
-                        target.filter(there -> there.date().equals(today)).isPresent(),
-                        WeekView.of(remembered, target, today),
-                        unfinished(visit, remembered, lines),
-                        target.flatMap(plans.of(visit)::progress),
-                        assigned.apply(context));
+        var view = new TodayView(
+                next,
+                now.map(plans.of(visit).reasons(target)::of).orElse(""),
+                next.filter(NextStep::listed).isPresent() ? "" : rest,
+                own.filter(step -> !step.kind().equals(Suggestions.CARDS))
+                        .filter(step -> !step.exercises().isEmpty())
+                        .isPresent(),
+                own.filter(step -> step.exercises().isEmpty()).isPresent(),
+                lists.of(visit).fixed().withinAWeek(),
+                lines.stream()
+                        .map(line -> row(visit, line, now, remembered, today))
+                        .toList(),
+                summary(lines),
+                target.map(there -> tomorrow(visit, there, today)).orElse(""),
+                target.filter(there -> there.date().isAfter(today)).map(there -> countdown(visit, there, today)),
+                target.filter(there -> there.date().equals(today)).isPresent(),
+                WeekView.of(remembered, target, today),
+                unfinished(visit, remembered, lines),
+                target.flatMap(plans.of(visit)::progress),
+                assigned.apply(context));
         house.show(context, "plan/today", "Today", Chrome.Section.TODAY, view);
         prepare(visit, practice);
     }
@@ -126,12 +121,11 @@ public final class TodayPages implements Routes {
     /// Generates the tests of the problems that are left, before the candidate gets to them.
     private void prepare(Visit visit, List<Line> lines) {
         Set<ExerciseId> known = prepared.of(visit);
-        List<ExerciseId> problems =
-                lines.stream()
-                        .filter(line -> !line.done())
-                        .flatMap(line -> line.step().ids().stream())
-                        .filter(id -> id.is(ExerciseId.PROBLEM) && !known.contains(id))
-                        .toList();
+        List<ExerciseId> problems = lines.stream()
+                .filter(line -> !line.done())
+                .flatMap(line -> line.step().ids().stream())
+                .filter(id -> id.is(ExerciseId.PROBLEM) && !known.contains(id))
+                .toList();
         if (known.addAll(problems)) {
             Language language = visit.usualLanguage().orElse(Language.JAVA);
             for (ExerciseId problem : problems.reversed()) { // the judge starts with the newest
@@ -143,16 +137,13 @@ public final class TodayPages implements Routes {
     private List<TodayView.Link> unfinished(Visit visit, Remembered remembered, List<Line> lines) {
         return remembered.unsolved().entrySet().stream()
                 .filter(tried ->
-                        lines.stream()
-                                .noneMatch(line -> line.step().ids().contains(tried.getKey())))
+                        lines.stream().noneMatch(line -> line.step().ids().contains(tried.getKey())))
                 .sorted(Map.Entry.comparingByKey())
-                .flatMap(tried ->
-                        visit.practice().exercises().find(tried.getKey()).stream()
-                                .map(exercise ->
-                                        new TodayView.Link(
-                                                Exercises.address(exercise.id()),
-                                                exercise.name(),
-                                                Words.count(tried.getValue(), "try", "tries"))))
+                .flatMap(tried -> visit.practice().exercises().find(tried.getKey()).stream()
+                        .map(exercise -> new TodayView.Link(
+                                Exercises.address(exercise.id()),
+                                exercise.name(),
+                                Words.count(tried.getValue(), "try", "tries"))))
                 .limit(UNFINISHED)
                 .toList();
     }
@@ -161,8 +152,7 @@ public final class TodayPages implements Routes {
         return step.ids().stream().findFirst().flatMap(visit.practice().exercises()::find);
     }
 
-    private TodayView.Row row(
-            Visit visit, Line line, Optional<Step> next, Remembered remembered, LocalDate today) {
+    private TodayView.Row row(Visit visit, Line line, Optional<Step> next, Remembered remembered, LocalDate today) {
         Step step = line.step();
         return new TodayView.Row(
                 line.done() ? "done" : next.filter(step::equals).isPresent() ? "now" : "",
@@ -202,39 +192,31 @@ public final class TodayPages implements Routes {
     }
 
     private static String summary(List<Line> lines) {
-        int left =
-                lines.stream()
-                        .filter(line -> !line.done())
-                        .mapToInt(line -> line.step().minutes())
-                        .sum();
+        int left = lines.stream()
+                .filter(line -> !line.done())
+                .mapToInt(line -> line.step().minutes())
+                .sum();
         long done = lines.stream().filter(Line::done).count();
         if (done == 0) {
             return Words.minutes(left);
         }
-        return done
-                + " of "
-                + lines.size()
-                + " done"
-                + (left == 0 ? "" : ", " + Words.minutes(left) + " left");
+        return done + " of " + lines.size() + " done" + (left == 0 ? "" : ", " + Words.minutes(left) + " left");
     }
 
     private String tomorrow(Visit visit, StoredTarget target, LocalDate today) {
-        List<String> titles =
-                lists.of(visit).planned(target, today.plusDays(1)).stream()
-                        .map(Step::title)
-                        .toList();
+        List<String> titles = lists.of(visit).planned(target, today.plusDays(1)).stream()
+                .map(Step::title)
+                .toList();
         return switch (titles.size()) {
             case 0 -> "";
             case 1 -> "Tomorrow: " + titles.getFirst() + ".";
             case 2 -> "Tomorrow: " + String.join(" and ", titles) + ".";
             default ->
-                    "Tomorrow: "
-                            + titles.stream()
-                                    .limit(titles.size() - 1L)
-                                    .collect(Collectors.joining(", "))
-                            + ", and "
-                            + titles.getLast()
-                            + ".";
+                "Tomorrow: "
+                        + titles.stream().limit(titles.size() - 1L).collect(Collectors.joining(", "))
+                        + ", and "
+                        + titles.getLast()
+                        + ".";
         };
     }
 

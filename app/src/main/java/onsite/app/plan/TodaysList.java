@@ -88,7 +88,8 @@ public final class TodaysList {
         int shown = due.size() > FOLLOW_UPS_MAX ? FOLLOW_UPS_MAX - 1 : due.size();
         List<Line> lines = new ArrayList<>();
         for (FollowUp each : due.subList(0, shown)) {
-            lines.add(followUp(each.title(), "/applications/" + each.application().id(), 1));
+            lines.add(
+                    followUp(each.title(), "/applications/" + each.application().id(), 1));
         }
         int more = due.size() - shown;
         if (more > 0) {
@@ -117,16 +118,15 @@ public final class TodaysList {
     String urgency(Step step) {
         LocalDate today = planning.date();
         return due().stream()
-                .filter(each -> step.address().equals("/applications/" + each.application().id()))
+                .filter(each -> step.address()
+                        .equals("/applications/" + each.application().id()))
                 .findFirst()
                 .map(each -> Dates.due(each.on(), today))
                 .orElse("");
     }
 
     private static Line followUp(String title, String address, int emails) {
-        return new Line(
-                new Step(FOLLOW_UP, title, address, List.of(), EMAIL_MINUTES * emails, false),
-                false);
+        return new Line(new Step(FOLLOW_UP, title, address, List.of(), EMAIL_MINUTES * emails, false), false);
     }
 
     boolean isInterviewDay() {
@@ -188,7 +188,9 @@ public final class TodaysList {
 
     /// There's a limit to how many new cards one gets in a day.
     private Step withoutCardsOfLaterDays(Step step, Remembered remembered) {
-        int left = step.kind().equals(Suggestions.CARDS) ? suggestions.queue(remembered).left() : 0;
+        int left = step.kind().equals(Suggestions.CARDS)
+                ? suggestions.queue(remembered).left()
+                : 0;
         return 0 < left && left < step.exercises().size()
                 ? Suggestions.cards(step.ids().subList(0, left), Math.min(step.minutes(), 2 * left))
                 : step;
@@ -250,10 +252,10 @@ public final class TodaysList {
     private static int minutes(Session session, Exercises exercises) {
         return switch (session.kind()) {
             case NEW, RETRY ->
-                    exercises
-                            .find(session.items().getFirst())
-                            .map(Exercise::minutes)
-                            .orElse(session.minutes());
+                exercises
+                        .find(session.items().getFirst())
+                        .map(Exercise::minutes)
+                        .orElse(session.minutes());
             case REVIEW, READ, MOCK, CARDS -> session.minutes();
         };
     }
@@ -265,19 +267,19 @@ public final class TodaysList {
         LocalDate today = planning.today();
         if (step.kind().equals(Suggestions.CARDS)) {
             int reviews = remembered.on(today).reviews();
-            return reviews >= step.exercises().size() || suggestions.queue(remembered).left() == 0;
+            return reviews >= step.exercises().size()
+                    || suggestions.queue(remembered).left() == 0;
         }
         if (round(step).isPresent()) {
             return hadRound(round(step).get(), today);
         }
         return !step.exercises().isEmpty()
                 && step.ids().stream()
-                        .allMatch(id ->
-                                remembered
-                                        .of(id)
-                                        .map(Known::day)
-                                        .filter(today::equals)
-                                        .isPresent());
+                        .allMatch(id -> remembered
+                                .of(id)
+                                .map(Known::day)
+                                .filter(today::equals)
+                                .isPresent());
     }
 
     private boolean hadRound(RoundType type, LocalDate today) {
@@ -294,9 +296,7 @@ public final class TodaysList {
         DayList list = list(remembered);
         List<Step> steps = new ArrayList<>(list.steps());
         Optional<Step> next = open().findFirst();
-        if (next.isEmpty()
-                || next.get().ids().isEmpty()
-                || next.get().kind().equals(Suggestions.CARDS)) {
+        if (next.isEmpty() || next.get().ids().isEmpty() || next.get().kind().equals(Suggestions.CARDS)) {
             return;
         }
         Set<ExerciseId> offered = new HashSet<>();
@@ -310,9 +310,7 @@ public final class TodaysList {
                 .filter(exercise -> !offered.contains(exercise.id()))
                 .findFirst()
                 .ifPresent(exercise -> {
-                    steps.set(
-                            steps.indexOf(next.get()),
-                            Suggestions.step(Session.Kind.NEW, exercise));
+                    steps.set(steps.indexOf(next.get()), Suggestions.step(Session.Kind.NEW, exercise));
                     keep(new DayList(steps, list.targetAt()));
                 });
     }
@@ -321,11 +319,9 @@ public final class TodaysList {
     synchronized void finishNext() {
         DayList list = list(practice.now());
         List<Step> steps = new ArrayList<>(list.steps());
-        open().findFirst()
-                .filter(step -> step.exercises().isEmpty())
-                .ifPresent(step -> {
-                    steps.set(steps.indexOf(step), step.finished());
-                    keep(new DayList(steps, list.targetAt()));
-                });
+        open().findFirst().filter(step -> step.exercises().isEmpty()).ifPresent(step -> {
+            steps.set(steps.indexOf(step), step.finished());
+            keep(new DayList(steps, list.targetAt()));
+        });
     }
 }

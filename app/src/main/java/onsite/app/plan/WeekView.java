@@ -22,36 +22,32 @@ public record WeekView(String total, List<Bar> bars) {
     /// @param off whether nothing is planned, and nothing was done
     /// @param done and planned heights
     /// @param words such as `Monday: 2 h`
-    public record Bar(
-            String name, boolean today, boolean off, int done, int planned, String words) {}
+    public record Bar(String name, boolean today, boolean off, int done, int planned, String words) {}
 
     public WeekView {
         bars = List.copyOf(bars);
     }
 
     static WeekView of(Remembered remembered, Optional<StoredTarget> target, LocalDate today) {
-        List<LocalDate> days =
-                today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY))
-                        .datesUntil(today.with(TemporalAdjusters.next(DayOfWeek.MONDAY)))
-                        .toList();
-        int most =
-                days.stream()
-                        .mapToInt(day -> Math.max(done(remembered, day), planned(target, day)))
-                        .max()
-                        .orElse(0);
+        List<LocalDate> days = today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY))
+                .datesUntil(today.with(TemporalAdjusters.next(DayOfWeek.MONDAY)))
+                .toList();
+        int most = days.stream()
+                .mapToInt(day -> Math.max(done(remembered, day), planned(target, day)))
+                .max()
+                .orElse(0);
         int done = days.stream().mapToInt(day -> done(remembered, day)).sum();
         int planned = days.stream().mapToInt(day -> planned(target, day)).sum();
         return new WeekView(
                 total(done, planned),
                 days.stream()
-                        .map(day ->
-                                bar(
-                                        day,
-                                        day.equals(today),
-                                        target.filter(there -> isOff(there, day)).isPresent(),
-                                        done(remembered, day),
-                                        planned(target, day),
-                                        Math.max(most, 1)))
+                        .map(day -> bar(
+                                day,
+                                day.equals(today),
+                                target.filter(there -> isOff(there, day)).isPresent(),
+                                done(remembered, day),
+                                planned(target, day),
+                                Math.max(most, 1)))
                         .toList());
     }
 
@@ -65,8 +61,7 @@ public record WeekView(String total, List<Bar> bars) {
         return (done < 60 ? done + " min" : hours(done)) + " of " + hours(planned) + " h";
     }
 
-    private static Bar bar(
-            LocalDate day, boolean today, boolean off, int done, int planned, int most) {
+    private static Bar bar(LocalDate day, boolean today, boolean off, int done, int planned, int most) {
         return new Bar(
                 day.getDayOfWeek().getDisplayName(TextStyle.SHORT, Locale.US),
                 today,
@@ -84,15 +79,15 @@ public record WeekView(String total, List<Bar> bars) {
     }
 
     private static int planned(Optional<StoredTarget> target, LocalDate day) {
-        return target.filter(
-                        there -> !day.isBefore(there.startedOn()) && day.isBefore(there.date()))
+        return target.filter(there -> !day.isBefore(there.startedOn()) && day.isBefore(there.date()))
                 .filter(there -> !isOff(there, day))
                 .map(StoredTarget::minutesADay)
                 .orElse(0);
     }
 
     private static boolean isOff(StoredTarget target, LocalDate day) {
-        return target.daysOff().contains(day.getDayOfWeek()) || target.datesOff().contains(day);
+        return target.daysOff().contains(day.getDayOfWeek())
+                || target.datesOff().contains(day);
     }
 
     /// Rounded to the nearest half hour.

@@ -39,14 +39,13 @@ public final class WelcomePages implements Routes {
     private static final String LANGUAGE = "language";
     private static final int WEEKS_USUAL = 12;
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMMM d", Locale.US);
-    private static final List<Answer> TIMES =
-            List.of(
-                    new Answer("0.5", "30 minutes"),
-                    new Answer("1", "1 hour"),
-                    new Answer("2", "2 hours"),
-                    new Answer("3", "3 hours"),
-                    new Answer("4", "4 hours"),
-                    new Answer("8", "All day"));
+    private static final List<Answer> TIMES = List.of(
+            new Answer("0.5", "30 minutes"),
+            new Answer("1", "1 hour"),
+            new Answer("2", "2 hours"),
+            new Answer("3", "3 hours"),
+            new Answer("4", "4 hours"),
+            new Answer("8", "All day"));
 
     private final House house;
     private final PerPerson<Planning> plans;
@@ -104,45 +103,35 @@ public final class WelcomePages implements Routes {
         LocalDate today = plans.of(visit).today();
         return switch (given.size()) {
             case 0 ->
-                    view(
-                            visit,
-                            given,
-                            "Where are you interviewing?",
-                            COMPANY,
-                            companies(visit),
-                            Optional.of(new Answer("", "Somewhere else, or I don't know yet")));
+                view(
+                        visit,
+                        given,
+                        "Where are you interviewing?",
+                        COMPANY,
+                        companies(visit),
+                        Optional.of(new Answer("", "Somewhere else, or I don't know yet")));
             case 1 ->
-                    view(
-                            visit,
-                            given,
-                            "When is your first interview?",
-                            DATE,
-                            List.of(
-                                    new Answer(today.plusWeeks(2).toString(), "In 2 weeks"),
-                                    new Answer(today.plusMonths(1).toString(), "In a month"),
-                                    new Answer(today.plusMonths(3).toString(), "In 3 months")),
-                            Optional.of(
-                                    new Answer(
-                                            today.plusWeeks(WEEKS_USUAL).toString(),
-                                            "I don't have a date yet")));
-            case 2 ->
-                    view(
-                            visit,
-                            given,
-                            "How much time do you have each day?",
-                            HOURS,
-                            TIMES,
-                            Optional.empty());
+                view(
+                        visit,
+                        given,
+                        "When is your first interview?",
+                        DATE,
+                        List.of(
+                                new Answer(today.plusWeeks(2).toString(), "In 2 weeks"),
+                                new Answer(today.plusMonths(1).toString(), "In a month"),
+                                new Answer(today.plusMonths(3).toString(), "In 3 months")),
+                        Optional.of(new Answer(today.plusWeeks(WEEKS_USUAL).toString(), "I don't have a date yet")));
+            case 2 -> view(visit, given, "How much time do you have each day?", HOURS, TIMES, Optional.empty());
             default ->
-                    view(
-                            visit,
-                            given,
-                            "Which language will you code in?",
-                            LANGUAGE,
-                            Stream.of(Language.values())
-                                    .map(each -> new Answer(each.id(), each.label()))
-                                    .toList(),
-                            Optional.empty());
+                view(
+                        visit,
+                        given,
+                        "Which language will you code in?",
+                        LANGUAGE,
+                        Stream.of(Language.values())
+                                .map(each -> new Answer(each.id(), each.label()))
+                                .toList(),
+                        Optional.empty());
         };
     }
 
@@ -201,12 +190,11 @@ public final class WelcomePages implements Routes {
         Visit visit = house.visit(context);
         try {
             StoredTarget read = plans.of(visit).read(TargetForm.words(context), Optional.empty());
-            StoredTarget target =
-                    visit.journal()
-                            .entries(Kind.TARGET)
-                            .only()
-                            .map(before -> read.replacing(before, plans.of(visit).today()))
-                            .orElse(read);
+            StoredTarget target = visit.journal()
+                    .entries(Kind.TARGET)
+                    .only()
+                    .map(before -> read.replacing(before, plans.of(visit).today()))
+                    .orElse(read);
             visit.journal().entries(Kind.TARGET).put(plans.of(visit).checked(target), target.at());
             context.redirect("/today", HttpStatus.SEE_OTHER);
         } catch (TargetWords.UnclearException e) {

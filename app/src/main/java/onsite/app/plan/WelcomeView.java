@@ -30,8 +30,7 @@ public record WelcomeView(
     }
 
     WelcomeView with(String sentence) {
-        return new WelcomeView(
-                given, soFar, question, field, answers, unsure, tomorrow, Optional.of(sentence));
+        return new WelcomeView(given, soFar, question, field, answers, unsure, tomorrow, Optional.of(sentence));
     }
 
     public int number() {

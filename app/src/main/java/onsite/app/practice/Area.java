@@ -23,9 +23,8 @@ public record Area(List<Shelf> shelves) {
     public static List<Area> all(Exercises exercises) {
         Map<String, List<Shelf>> named = new LinkedHashMap<>();
         Stream.concat(exercises.shelves().stream(), Stream.of(SystemShelf.ALL))
-                .forEach(shelf ->
-                        named.computeIfAbsent(shelf.listing().area(), _ -> new ArrayList<>())
-                                .add(shelf));
+                .forEach(shelf -> named.computeIfAbsent(shelf.listing().area(), _ -> new ArrayList<>())
+                        .add(shelf));
         return named.values().stream()
                 .map(Area::new)
                 .sorted(Comparator.comparingInt(area -> area.listing().place()))
@@ -34,7 +33,9 @@ public record Area(List<Shelf> shelves) {
 
     /// Those that have an exercise.
     public static List<Area> shown(Exercises exercises) {
-        return all(exercises).stream().filter(area -> !area.exercises().isEmpty()).toList();
+        return all(exercises).stream()
+                .filter(area -> !area.exercises().isEmpty())
+                .toList();
     }
 
     /// The row of tabs of every page under Practice.
@@ -62,7 +63,9 @@ public record Area(List<Shelf> shelves) {
     }
 
     public List<Exercise> exercises() {
-        return shelves.stream().flatMap(shelf -> shelf.exercises().get().stream()).toList();
+        return shelves.stream()
+                .flatMap(shelf -> shelf.exercises().get().stream())
+                .toList();
     }
 
     /// In learning order.

@@ -23,12 +23,7 @@ import onsite.exercise.ExerciseId;
 /// @param exercises of all other kinds that are due: problems first, then the one that is overdue
 ///   the longest
 /// @param done reviews of today
-public record CardQueue(
-        List<Card> due,
-        List<Card> fresh,
-        Optional<Instant> later,
-        List<Known> exercises,
-        int done) {
+public record CardQueue(List<Card> due, List<Card> fresh, Optional<Instant> later, List<Known> exercises, int done) {
     /// As many new cards a day come back as some hundred reviews a day later on, which is what a
     /// quarter of an hour holds.
     public static final int NEW_A_DAY = 10;
@@ -39,15 +34,13 @@ public record CardQueue(
         exercises = List.copyOf(exercises);
     }
 
-    public static CardQueue of(
-            Remembered remembered, Decks decks, Exercises exercises, Instant now, ZoneId zone) {
+    public static CardQueue of(Remembered remembered, Decks decks, Exercises exercises, Instant now, ZoneId zone) {
         LocalDate today = StudyDay.of(now, zone);
         List<Card> due = new ArrayList<>();
         List<Card> fresh = new ArrayList<>();
         List<Instant> later = new ArrayList<>();
         for (Card card : decks.cards()) {
-            Optional<Instant> dueAt =
-                    remembered.of(ExerciseId.card(card.id())).map(known -> known.dueAt(zone));
+            Optional<Instant> dueAt = remembered.of(ExerciseId.card(card.id())).map(known -> known.dueAt(zone));
             if (dueAt.isEmpty()) {
                 fresh.add(card);
             } else if (!dueAt.get().isAfter(now)) {
@@ -56,16 +49,13 @@ public record CardQueue(
                 later.add(dueAt.get());
             }
         }
-        due.sort(
-                Comparator.comparing((Card card) ->
-                        remembered
-                                .of(ExerciseId.card(card.id()))
-                                .map(seen -> seen.memory().due())
-                                .orElse(Instant.EPOCH)));
-        long begunToday =
-                remembered.all(ExerciseId.CARD).stream()
-                        .filter(card -> card.firstDay().equals(today))
-                        .count();
+        due.sort(Comparator.comparing((Card card) -> remembered
+                .of(ExerciseId.card(card.id()))
+                .map(seen -> seen.memory().due())
+                .orElse(Instant.EPOCH)));
+        long begunToday = remembered.all(ExerciseId.CARD).stream()
+                .filter(card -> card.firstDay().equals(today))
+                .count();
         Function<ExerciseId, Optional<Exercise>> finder = exercises.finder();
         int room = (int) Math.max(0, NEW_A_DAY - begunToday);
         return new CardQueue(
@@ -76,10 +66,9 @@ public record CardQueue(
                         .filter(known -> !known.exercise().is(ExerciseId.CARD))
                         .filter(known -> !known.dueAt(zone).isAfter(now))
                         .filter(known -> finder.apply(known.exercise()).isPresent())
-                        .sorted(
-                                Comparator.comparing((Known known) ->
-                                                !known.exercise().is(ExerciseId.PROBLEM))
-                                        .thenComparing(known -> known.memory().due()))
+                        .sorted(Comparator.comparing(
+                                        (Known known) -> !known.exercise().is(ExerciseId.PROBLEM))
+                                .thenComparing(known -> known.memory().due()))
                         .toList(),
                 remembered.on(today).reviews());
     }

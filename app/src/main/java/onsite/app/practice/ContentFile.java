@@ -17,8 +17,7 @@ public final class ContentFile {
     private ContentFile() {}
 
     /// Empty if there is no such file, or if it can't be read.
-    public static <T> Optional<T> read(
-            Path content, String name, BiFunction<Binder, String, T> reader) {
+    public static <T> Optional<T> read(Path content, String name, BiFunction<Binder, String, T> reader) {
         var diagnostics = new Diagnostics();
         Optional<T> read = Optional.empty();
         try {

@@ -12,8 +12,7 @@ import onsite.exercise.ExerciseId;
 /// @param others exercises that nothing judges
 /// @param millis spent on cards
 /// @param minutes spent on exercises, as far as they tell
-public record DayOfPractice(
-        int reviews, int recalled, int submissions, int others, long millis, int minutes) {
+public record DayOfPractice(int reviews, int recalled, int submissions, int others, long millis, int minutes) {
     public static final DayOfPractice NOTHING = new DayOfPractice(0, 0, 0, 0, 0, 0);
 
     static DayOfPractice of(Done done) {

@@ -47,17 +47,11 @@ public record Excerpt(List<Piece> pieces) {
         int first = Math.max(0, beginning(lower(text), words.getFirst(), 0));
         int space = text.indexOf(' ', Math.max(0, first - BEFORE));
         int from = first <= BEFORE ? 0 : space < 0 || space >= first ? first : space + 1;
-        int to =
-                from + LENGTH >= text.length()
-                        ? text.length()
-                        : text.lastIndexOf(' ', from + LENGTH);
+        int to = from + LENGTH >= text.length() ? text.length() : text.lastIndexOf(' ', from + LENGTH);
         if (to <= first) {
             to = Math.min(text.length(), first + LENGTH);
         }
-        String part =
-                (from > 0 ? "… " : "")
-                        + text.substring(from, to)
-                        + (to < text.length() ? " …" : "");
+        String part = (from > 0 ? "… " : "") + text.substring(from, to) + (to < text.length() ? " …" : "");
         String lower = lower(part);
         var found = new boolean[part.length()];
         for (String word : words) {

@@ -48,20 +48,18 @@ public record ExerciseCheck(String name, Optional<Inputs> inputs, Run run, Runna
     /// Also checks the exercise's question and picture.
     ///
     /// @param type the folder of its type in the content, such as `labs`
-    public static ExerciseCheck of(
-            ExerciseId id, Path content, String type, Class<?> prover, Run run) {
-        Run withTeaser =
-                depth -> {
-                    Found found = run.check(depth);
-                    var complaints = new ArrayList<>(found.complaints());
-                    TeaserFiles.read(content, type, id.slug())
-                            .diagnostics()
-                            .forEach(mistake -> complaints.add(mistake.toString()));
-                    if (depth == CheckDepth.SOLUTIONS) { // an unchecked solution must fail in CI
-                        complaints.addAll(found.undecided());
-                    }
-                    return new Found(complaints, found.undecided(), found.facts());
-                };
+    public static ExerciseCheck of(ExerciseId id, Path content, String type, Class<?> prover, Run run) {
+        Run withTeaser = depth -> {
+            Found found = run.check(depth);
+            var complaints = new ArrayList<>(found.complaints());
+            TeaserFiles.read(content, type, id.slug())
+                    .diagnostics()
+                    .forEach(mistake -> complaints.add(mistake.toString()));
+            if (depth == CheckDepth.SOLUTIONS) { // an unchecked solution must fail in CI
+                complaints.addAll(found.undecided());
+            }
+            return new Found(complaints, found.undecided(), found.facts());
+        };
         var inputs = new Inputs(content.resolve(type).resolve(id.slug().text()), prover);
         return new ExerciseCheck(id.text(), Optional.of(inputs), withTeaser, () -> {});
     }

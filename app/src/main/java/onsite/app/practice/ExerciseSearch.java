@@ -47,14 +47,14 @@ public final class ExerciseSearch {
     /// @param needed those that an exercise must have
     record Query(List<String> words, List<String> needed) {
         static Query of(String text) {
-            List<String> words =
-                    BETWEEN_WORDS
-                            .splitAsStream(text.toLowerCase(Locale.ROOT))
-                            .filter(word -> !word.isEmpty())
-                            .distinct()
-                            .toList();
-            List<String> needed =
-                    words.stream().filter(word -> !SHORT.matcher(word).matches()).toList();
+            List<String> words = BETWEEN_WORDS
+                    .splitAsStream(text.toLowerCase(Locale.ROOT))
+                    .filter(word -> !word.isEmpty())
+                    .distinct()
+                    .toList();
+            List<String> needed = words.stream()
+                    .filter(word -> !SHORT.matcher(word).matches())
+                    .toList();
             return new Query(words, needed.isEmpty() ? words : needed);
         }
     }
@@ -62,8 +62,7 @@ public final class ExerciseSearch {
     /// @param missing short words that its names don't have
     /// @param name with what was found in it marked
     /// @param where the alias or the place in the text that has what the name lacks; may be empty
-    public record Match(Rank rank, long missing, Excerpt name, Excerpt where)
-            implements Comparable<Match> {
+    public record Match(Rank rank, long missing, Excerpt name, Excerpt where) implements Comparable<Match> {
         private static final Comparator<Match> ORDER =
                 Comparator.comparing(Match::rank).thenComparingLong(Match::missing);
 
@@ -85,8 +84,7 @@ public final class ExerciseSearch {
     public List<Found> find(Stream<Exercise> exercises, String text) {
         Query query = Query.of(text);
         return exercises
-                .flatMap(exercise ->
-                        match(exercise, query).stream().map(match -> new Found(exercise, match)))
+                .flatMap(exercise -> match(exercise, query).stream().map(match -> new Found(exercise, match)))
                 .sorted(Comparator.comparing(Found::match))
                 .toList();
     }
@@ -94,55 +92,38 @@ public final class ExerciseSearch {
     /// @param query without words fits every exercise
     Optional<Match> match(Exercise exercise, Query query) {
         if (query.words().isEmpty()) {
-            return Optional.of(
-                    new Match(
-                            Rank.NAMED,
-                            0,
-                            Excerpt.whole(exercise.name(), List.of()),
-                            Excerpt.NONE));
+            return Optional.of(new Match(Rank.NAMED, 0, Excerpt.whole(exercise.name(), List.of()), Excerpt.NONE));
         }
-        List<String> names =
-                Stream.concat(
-                                Stream.of(exercise.name(), exercise.id().slug().text()),
-                                exercise.aliases().stream())
-                        .toList();
+        List<String> names = Stream.concat(
+                        Stream.of(exercise.name(), exercise.id().slug().text()), exercise.aliases().stream())
+                .toList();
         String named = Excerpt.lower(String.join("\n", names));
-        String facts =
-                named
-                        + "\n"
-                        + Excerpt.lower(
-                                String.join("\n", exercise.topics()) + "\n" + exercise.group());
+        String facts = named + "\n" + Excerpt.lower(String.join("\n", exercise.topics()) + "\n" + exercise.group());
         Excerpt name = Excerpt.whole(exercise.name(), query.words());
         long missing = query.words().stream().filter(word -> !has(named, word)).count();
-        List<String> elsewhere = query.needed().stream().filter(word -> !has(facts, word)).toList();
-        Rank best =
-                names.stream()
-                        .map(each -> {
-                            Rank rank = rank(each, query);
-                            return rank == Rank.BEGINS && isKeyword(exercise, each)
-                                    ? Rank.IN_FACTS
-                                    : rank;
-                        })
-                        .min(Comparator.naturalOrder())
-                        .orElseThrow();
+        List<String> elsewhere =
+                query.needed().stream().filter(word -> !has(facts, word)).toList();
+        Rank best = names.stream()
+                .map(each -> {
+                    Rank rank = rank(each, query);
+                    return rank == Rank.BEGINS && isKeyword(exercise, each) ? Rank.IN_FACTS : rank;
+                })
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
         if (best == Rank.ALIAS && rank(exercise.name(), query) == Rank.ALIAS) {
             best = Rank.NAMED;
         }
         if (best == Rank.IN_FACTS && !elsewhere.isEmpty()) {
             String text =
-                    texts.computeIfAbsent(
-                            exercise.id(),
-                            _ -> plain(exercise.text() + "\n\n" + exercise.question()));
+                    texts.computeIfAbsent(exercise.id(), _ -> plain(exercise.text() + "\n\n" + exercise.question()));
             String lower = Excerpt.lower(text);
             return elsewhere.stream().allMatch(word -> has(lower, word))
-                    ? Optional.of(
-                            new Match(Rank.IN_TEXT, missing, name, Excerpt.around(text, elsewhere)))
+                    ? Optional.of(new Match(Rank.IN_TEXT, missing, name, Excerpt.around(text, elsewhere)))
                     : Optional.empty();
         }
-        Rank rank =
-                best == Rank.IN_FACTS && query.needed().stream().allMatch(word -> has(named, word))
-                        ? Rank.IN_NAMES
-                        : best;
+        Rank rank = best == Rank.IN_FACTS && query.needed().stream().allMatch(word -> has(named, word))
+                ? Rank.IN_NAMES
+                : best;
         return Optional.of(new Match(rank, missing, name, alias(exercise, query)));
     }
 
@@ -163,7 +144,8 @@ public final class ExerciseSearch {
     /// The first alias with a word that the name lacks.
     private static Excerpt alias(Exercise exercise, Query query) {
         String name = Excerpt.lower(exercise.name());
-        List<String> lacking = query.needed().stream().filter(word -> !has(name, word)).toList();
+        List<String> lacking =
+                query.needed().stream().filter(word -> !has(name, word)).toList();
         return exercise.aliases().stream()
                 .filter(alias -> lacking.stream().anyMatch(word -> has(Excerpt.lower(alias), word)))
                 .findFirst()
@@ -188,36 +170,34 @@ public final class ExerciseSearch {
     /// The prose of a statement on one line. Examples are numbers, and found by nobody.
     private static String plain(String markdown) {
         var text = new StringBuilder();
-        Markdown.parse(markdown)
-                .accept(
-                        new AbstractVisitor() {
-                            @Override
-                            public void visit(Text words) {
-                                text.append(words.getLiteral());
-                            }
+        Markdown.parse(markdown).accept(new AbstractVisitor() {
+            @Override
+            public void visit(Text words) {
+                text.append(words.getLiteral());
+            }
 
-                            @Override
-                            public void visit(Code code) {
-                                text.append(code.getLiteral());
-                            }
+            @Override
+            public void visit(Code code) {
+                text.append(code.getLiteral());
+            }
 
-                            @Override
-                            public void visit(SoftLineBreak end) {
-                                text.append(' ');
-                            }
+            @Override
+            public void visit(SoftLineBreak end) {
+                text.append(' ');
+            }
 
-                            @Override
-                            public void visit(Paragraph paragraph) {
-                                super.visit(paragraph);
-                                text.append(' ');
-                            }
+            @Override
+            public void visit(Paragraph paragraph) {
+                super.visit(paragraph);
+                text.append(' ');
+            }
 
-                            @Override
-                            public void visit(Heading heading) {
-                                super.visit(heading);
-                                text.append(": ");
-                            }
-                        });
+            @Override
+            public void visit(Heading heading) {
+                super.visit(heading);
+                text.append(": ");
+            }
+        });
         return text.toString().replaceAll("\\s+", " ").strip();
     }
 }

@@ -84,7 +84,8 @@ public final class Exercises {
     public Exercises in(Collection<Language> known, Predicate<ExerciseId> kept) {
         return known.isEmpty()
                 ? this
-                : new Exercises(shelves.stream().map(shelf -> shelf.in(known, kept)).toList());
+                : new Exercises(
+                        shelves.stream().map(shelf -> shelf.in(known, kept)).toList());
     }
 
     /// Those that interviewers ask and Onsite has, and not what people added themselves.
@@ -102,9 +103,7 @@ public final class Exercises {
     }
 
     private static Set<ExerciseId> questions(Map<ExerciseId, Exercise> designs) {
-        return designs.keySet().stream()
-                .map(id -> Stage.question(id.slug()))
-                .collect(Collectors.toSet());
+        return designs.keySet().stream().map(id -> Stage.question(id.slug())).collect(Collectors.toSet());
     }
 
     /// Empty if it is gone.
@@ -115,20 +114,19 @@ public final class Exercises {
     /// The same as [#find], for many ids in a row: it asks each shelf only once.
     public Function<ExerciseId, Optional<Exercise>> finder() {
         Map<String, Map<ExerciseId, Exercise>> asked = new HashMap<>();
-        return id -> Optional.ofNullable(asked.computeIfAbsent(id.kind(), this::index).get(id));
+        return id -> Optional.ofNullable(
+                asked.computeIfAbsent(id.kind(), this::index).get(id));
     }
 
     private Map<ExerciseId, Exercise> index(String kind) {
         return shelf(kind)
-                .map(shelf ->
-                        indexes.computeIfAbsent(kind, _ -> new Memo<>())
-                                .of(shelf.exercises().get(), Exercises::byId))
+                .map(shelf -> indexes.computeIfAbsent(kind, _ -> new Memo<>())
+                        .of(shelf.exercises().get(), Exercises::byId))
                 .orElse(Map.of());
     }
 
     private static Map<ExerciseId, Exercise> byId(List<Exercise> exercises) {
-        return exercises.stream()
-                .collect(Collectors.toMap(Exercise::id, each -> each, (first, _) -> first));
+        return exercises.stream().collect(Collectors.toMap(Exercise::id, each -> each, (first, _) -> first));
     }
 
     /// How people call what was submitted, such as `Parking lot, stage 2`.
@@ -164,9 +162,9 @@ public final class Exercises {
             case ExerciseId.QUESTION -> "/questions/" + id.slug();
             case ExerciseId.CARD -> "/review?card=" + id.slug();
             default ->
-                    Stage.of(id)
-                            .map(stage -> address(stage.exercise()) + "?stage=" + stage.number())
-                            .orElse("/" + id.kind() + "/" + id.slug());
+                Stage.of(id)
+                        .map(stage -> address(stage.exercise()) + "?stage=" + stage.number())
+                        .orElse("/" + id.kind() + "/" + id.slug());
         };
     }
 }

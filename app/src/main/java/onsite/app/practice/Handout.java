@@ -39,8 +39,7 @@ public record Handout(String id, String title, String text) {
 
     private static Handout of(String id, String markdown) {
         String[] parts = markdown.strip().split("\\R", 2);
-        return new Handout(
-                id, parts[0].replaceFirst("^\\W+", ""), parts.length == 2 ? parts[1].strip() : "");
+        return new Handout(id, parts[0].replaceFirst("^\\W+", ""), parts.length == 2 ? parts[1].strip() : "");
     }
 
     public String address() {

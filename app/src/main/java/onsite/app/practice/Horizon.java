@@ -35,13 +35,12 @@ record Horizon(Instant limit) {
     /// @param stored the practice of one exercise, in the journal's order
     /// @return oldest first
     List<Dated> order(List<Done> stored) {
-        Instant at =
-                stored.stream()
-                        .map(Done::at)
-                        .filter(each -> !each.isAfter(limit))
-                        .findFirst()
-                        .orElse(limit.minus(TOLERANCE))
-                        .minus(Duration.ofDays(1));
+        Instant at = stored.stream()
+                .map(Done::at)
+                .filter(each -> !each.isAfter(limit))
+                .findFirst()
+                .orElse(limit.minus(TOLERANCE))
+                .minus(Duration.ofDays(1));
         List<Dated> all = new ArrayList<>();
         for (Done done : stored) {
             at = done.at().isAfter(limit) ? at : done.at();

@@ -20,7 +20,8 @@ public record KnownList(String name, List<Integer> problems, List<String> missin
 
     /// Kept for the next start, which then needn't load a YAML parser.
     public static List<KnownList> of(Content content) {
-        return content.extract("lists", Kept.class, () -> new Kept(read(content.root()))).lists();
+        return content.extract("lists", Kept.class, () -> new Kept(read(content.root())))
+                .lists();
     }
 
     /// Empty if there is no such file. Mistakes in it are logged.
@@ -28,10 +29,9 @@ public record KnownList(String name, List<Integer> problems, List<String> missin
         return ContentFile.read(
                         content,
                         "lists.yaml",
-                        (binder, text) ->
-                                binder.range("problems", 1, 9_999)
-                                        .usual("missing", List.of())
-                                        .readList(text, KnownList.class))
+                        (binder, text) -> binder.range("problems", 1, 9_999)
+                                .usual("missing", List.of())
+                                .readList(text, KnownList.class))
                 .orElse(List.of());
     }
 

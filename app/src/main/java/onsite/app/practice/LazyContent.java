@@ -18,12 +18,10 @@ public final class LazyContent<T> {
 
     /// The exercises of a kind. Nearly every page needs those of all kinds, and reading them takes
     /// a second, so they're kept for the next start.
-    public static LazyContent<List<Exercise>> listing(
-            String kind, Function<Content, List<Exercise>> read) {
+    public static LazyContent<List<Exercise>> listing(String kind, Function<Content, List<Exercise>> read) {
         return new LazyContent<>(content ->
-                List.copyOf(
-                        content.extract(kind, Listed.class, () -> new Listed(read.apply(content)))
-                                .exercises()));
+                List.copyOf(content.extract(kind, Listed.class, () -> new Listed(read.apply(content)))
+                        .exercises()));
     }
 
     public LazyContent(Function<Content, T> read) {

@@ -27,32 +27,28 @@ public record Listing(
         List<String> chapters,
         Comparator<Exercise> order,
         List<Tab> links) {
-    public static final Listing CODING =
-            of("Coding", 10, ProblemQuery.PATH, "How long until everyone has heard?");
-    public static final Listing REVIEWS =
-            of(
-                    "Reviews and AI",
-                    15,
-                    Exercises.list(Exercises.REVIEWS),
-                    "A colleague or an assistant wrote it. Is it right?");
+    public static final Listing CODING = of("Coding", 10, ProblemQuery.PATH, "How long until everyone has heard?");
+    public static final Listing REVIEWS = of(
+            "Reviews and AI",
+            15,
+            Exercises.list(Exercises.REVIEWS),
+            "A colleague or an assistant wrote it. Is it right?");
     public static final Listing SYSTEMS =
             of("Systems", 50, "/systems", "What happens to your links when a server dies?");
-    public static final Listing INCIDENTS =
-            of("Incidents", 55, "/incidents", "Checkout is down. What do you do?");
+    public static final Listing INCIDENTS = of("Incidents", 55, "/incidents", "Checkout is down. What do you do?");
     public static final Listing QUESTIONS =
             of("Questions", 70, "/questions", "“Tell me about a time you said no to a customer.”");
 
     /// The chapters of coding problems, in learning order.
-    public static final List<Category> CATEGORIES =
-            List.of(
-                    Category.ARRAYS_AND_STRINGS,
-                    Category.HASH_TABLES,
-                    Category.LINKED_LISTS,
-                    Category.STACKS_AND_QUEUES,
-                    Category.SORTING_AND_SEARCHING,
-                    Category.RECURSION_AND_BACKTRACKING,
-                    Category.TREES_AND_GRAPHS,
-                    Category.DYNAMIC_PROGRAMMING);
+    public static final List<Category> CATEGORIES = List.of(
+            Category.ARRAYS_AND_STRINGS,
+            Category.HASH_TABLES,
+            Category.LINKED_LISTS,
+            Category.STACKS_AND_QUEUES,
+            Category.SORTING_AND_SEARCHING,
+            Category.RECURSION_AND_BACKTRACKING,
+            Category.TREES_AND_GRAPHS,
+            Category.DYNAMIC_PROGRAMMING);
 
     /// After the systems, and before the questions.
     static final int USUAL_PLACE = 60;
@@ -88,7 +84,6 @@ public record Listing(
     }
 
     public Listing linking(Tab... pages) {
-        return new Listing(
-                area, place, address, question, chapter, chapters, order, List.of(pages));
+        return new Listing(area, place, address, question, chapter, chapters, order, List.of(pages));
     }
 }

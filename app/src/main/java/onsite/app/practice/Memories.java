@@ -123,17 +123,14 @@ final class Memories {
     }
 
     private Practiced practiced(ExerciseId exercise, Set<String> ignored, Itinerary itinerary) {
-        List<Cause> skipped = ignored.stream().map(latest::get).filter(Objects::nonNull).toList();
+        List<Cause> skipped =
+                ignored.stream().map(latest::get).filter(Objects::nonNull).toList();
         List<Done> all = new ArrayList<>();
         for (Cause cause : causes.getOrDefault(exercise, List.of())) {
             if (cause.done != null && !skipped.contains(cause)) {
                 all.add(cause.done);
             }
         }
-        return Practiced.of(
-                exercise,
-                horizon.order(all),
-                exercise.is(ExerciseId.CARD) ? cards : others,
-                itinerary);
+        return Practiced.of(exercise, horizon.order(all), exercise.is(ExerciseId.CARD) ? cards : others, itinerary);
     }
 }

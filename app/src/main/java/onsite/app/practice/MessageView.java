@@ -11,13 +11,12 @@ public record MessageView(String file, int line, int column, boolean error, Stri
 
     public static List<MessageView> of(Judgement judgement) {
         return judgement.diagnostics().stream()
-                .map(message ->
-                        new MessageView(
-                                message.file(),
-                                message.line(),
-                                message.column(),
-                                message.error(),
-                                Legible.of(message.message())))
+                .map(message -> new MessageView(
+                        message.file(),
+                        message.line(),
+                        message.column(),
+                        message.error(),
+                        Legible.of(message.message())))
                 .toList();
     }
 

@@ -41,15 +41,13 @@ public record NextSteps(List<NextStep> listed, Supplier<List<NextStep>> more) {
     /// The fewest of [#MINUTES] that are enough for [#now], for people who haven't chosen yet.
     public int usualMinutes() {
         int needed = now().map(NextStep::minutes).orElse(0);
-        return MINUTES.stream()
-                .filter(each -> each >= needed)
-                .findFirst()
-                .orElse(MINUTES.getLast());
+        return MINUTES.stream().filter(each -> each >= needed).findFirst().orElse(MINUTES.getLast());
     }
 
     /// For a list of exercises of these kinds.
     public Optional<NextStep> among(Collection<String> kinds) {
-        return first(step -> step.exercise().filter(id -> kinds.contains(id.kind())).isPresent());
+        return first(
+                step -> step.exercise().filter(id -> kinds.contains(id.kind())).isPresent());
     }
 
     public Optional<NextStep> first(Predicate<NextStep> suits) {

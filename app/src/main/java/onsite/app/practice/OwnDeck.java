@@ -20,21 +20,17 @@ public final class OwnDeck {
 
     /// Empty if they wrote none.
     public static Optional<Deck> of(Journal journal) {
-        List<Card> cards =
-                journal.entries(Kind.OWN_CARD).current().stream()
-                        .filter(saved -> Slug.isSlug(saved.id()))
-                        .map(saved ->
-                                new Card(
-                                        new Slug(saved.id()),
-                                        Card.Kind.RECALL,
-                                        List.of("own"),
-                                        saved.body().question(),
-                                        saved.body().answer(),
-                                        Optional.empty()))
-                        .toList();
-        return cards.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Deck(ID, "Your cards", Set.of(), cards));
+        List<Card> cards = journal.entries(Kind.OWN_CARD).current().stream()
+                .filter(saved -> Slug.isSlug(saved.id()))
+                .map(saved -> new Card(
+                        new Slug(saved.id()),
+                        Card.Kind.RECALL,
+                        List.of("own"),
+                        saved.body().question(),
+                        saved.body().answer(),
+                        Optional.empty()))
+                .toList();
+        return cards.isEmpty() ? Optional.empty() : Optional.of(new Deck(ID, "Your cards", Set.of(), cards));
     }
 
     /// Onsite's decks, and the candidate's.

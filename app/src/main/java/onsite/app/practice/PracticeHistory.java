@@ -61,18 +61,15 @@ public final class PracticeHistory {
             ZoneId zone,
             InstantSource clock) {
         this.journal = journal;
-        this.ratings =
-                new SubmissionRatings(
-                        journal, id -> exercises.find(id).map(Exercise::expected), zone);
+        this.ratings = new SubmissionRatings(journal, id -> exercises.find(id).map(Exercise::expected), zone);
         this.rounds = rounds;
         this.exercises = exercises;
-        this.memories =
-                new Memories(
-                        journal.done(),
-                        this::discipline,
-                        scheduler,
-                        () -> journal.zones().itinerary(zone),
-                        clock);
+        this.memories = new Memories(
+                journal.done(),
+                this::discipline,
+                scheduler,
+                () -> journal.zones().itinerary(zone),
+                clock);
         this.scheduler = scheduler;
         this.zone = zone;
         this.clock = clock;
@@ -110,7 +107,8 @@ public final class PracticeHistory {
     public CompletableFuture<Void> readAhead(Executor threads) {
         return CompletableFuture.allOf(
                 CompletableFuture.runAsync(memories::now, threads),
-                CompletableFuture.supplyAsync(() -> exercises.all(ExerciseId.OWN).toList(), threads)
+                CompletableFuture.supplyAsync(
+                                () -> exercises.all(ExerciseId.OWN).toList(), threads)
                         .thenRun(this::rate));
     }
 
@@ -132,7 +130,8 @@ public final class PracticeHistory {
         }
         List<RoundState> past = rounds.all();
         if (!past.equals(seen)) {
-            journal.done().add(past.stream().flatMap(round -> round.done().stream()).toList());
+            journal.done()
+                    .add(past.stream().flatMap(round -> round.done().stream()).toList());
             seen = past;
         }
         long practiced = journal.done().newest();
@@ -145,14 +144,10 @@ public final class PracticeHistory {
     /// What the candidate finished, leaving out the grades that they gave themselves in mock
     /// rounds.
     public Function<ExerciseId, Optional<Known>> withoutSelfGrades(Remembered remembered) {
-        Map<ExerciseId, Set<String>> graded =
-                rounds.all().stream()
-                        .filter(round -> round.interviewer().isEmpty())
-                        .flatMap(round -> round.done().stream())
-                        .collect(
-                                Collectors.groupingBy(
-                                        Done::exercise,
-                                        Collectors.mapping(Done::cause, Collectors.toSet())));
+        Map<ExerciseId, Set<String>> graded = rounds.all().stream()
+                .filter(round -> round.interviewer().isEmpty())
+                .flatMap(round -> round.done().stream())
+                .collect(Collectors.groupingBy(Done::exercise, Collectors.mapping(Done::cause, Collectors.toSet())));
         return id -> {
             Set<String> causes = graded.get(id);
             return causes == null ? remembered.of(id) : memories.without(id, causes);
@@ -173,20 +168,13 @@ public final class PracticeHistory {
         remembered
                 .failed()
                 .forEach((id, day) ->
-                        past.merge(
-                                id,
-                                new Past(day, 0, true),
-                                (before, _) -> new Past(day, before.times(), true)));
-        Map<LocalDate, Integer> minutes =
-                remembered.days().entrySet().stream()
-                        .filter(entry -> entry.getValue().isActive())
-                        .collect(
-                                Collectors.toMap(
-                                        Map.Entry::getKey, e -> e.getValue().minutesInAll()));
-        Map<String, Double> mastery =
-                mastery(remembered::of, now).entrySet().stream()
-                        .filter(entry -> entry.getValue().practiced() > 0)
-                        .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().value()));
+                        past.merge(id, new Past(day, 0, true), (before, _) -> new Past(day, before.times(), true)));
+        Map<LocalDate, Integer> minutes = remembered.days().entrySet().stream()
+                .filter(entry -> entry.getValue().isActive())
+                .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().minutesInAll()));
+        Map<String, Double> mastery = mastery(remembered::of, now).entrySet().stream()
+                .filter(entry -> entry.getValue().practiced() > 0)
+                .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().value()));
         return new History(startedOn, past, minutes, mastery);
     }
 
@@ -201,22 +189,15 @@ public final class PracticeHistory {
     /// there.
     ///
     /// @param counted what counts of an exercise
-    public SortedMap<String, TopicMastery> mastery(
-            Function<ExerciseId, Optional<Known>> counted, Instant now) {
+    public SortedMap<String, TopicMastery> mastery(Function<ExerciseId, Optional<Known>> counted, Instant now) {
         List<PracticedExercise> practiced = new ArrayList<>();
         Set<String> topics =
-                exercises
-                        .ours()
-                        .flatMap(exercise -> exercise.topics().stream())
-                        .collect(Collectors.toSet());
+                exercises.ours().flatMap(exercise -> exercise.topics().stream()).collect(Collectors.toSet());
         exercises
                 .all()
-                .forEach(exercise ->
-                        counted.apply(exercise.id())
-                                .map(known ->
-                                        new PracticedExercise(
-                                                exercise, known.memory(), known.rating()))
-                                .ifPresent(practiced::add));
+                .forEach(exercise -> counted.apply(exercise.id())
+                        .map(known -> new PracticedExercise(exercise, known.memory(), known.rating()))
+                        .ifPresent(practiced::add));
         return Mastery.of(practiced, topics, scheduler, now);
     }
 }

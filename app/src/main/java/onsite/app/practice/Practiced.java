@@ -31,11 +31,7 @@ record Practiced(
         RecallTally recall) {
 
     /// @param all that counts, oldest first
-    static Practiced of(
-            ExerciseId exercise,
-            List<Horizon.Dated> all,
-            Scheduler scheduler,
-            Itinerary itinerary) {
+    static Practiced of(ExerciseId exercise, List<Horizon.Dated> all, Scheduler scheduler, Itinerary itinerary) {
         Optional<Known> known = Optional.empty();
         boolean asked = false;
         int tries = 0;
@@ -49,23 +45,18 @@ record Practiced(
             if (rating.isPresent()) {
                 Optional<Known> before = known;
                 if (exercise.is(ExerciseId.CARD)) {
-                    before.ifPresent(card ->
-                            recall.add(
-                                    Duration.between(card.at(), dated.at()),
-                                    rating.get().recalled(),
-                                    scheduler.retrievability(
-                                            Optional.of(card.memory()), dated.at())));
+                    before.ifPresent(card -> recall.add(
+                            Duration.between(card.at(), dated.at()),
+                            rating.get().recalled(),
+                            scheduler.retrievability(Optional.of(card.memory()), dated.at())));
                 }
-                Memory memory =
-                        scheduler.review(before.map(Known::memory), rating.get(), dated.at());
-                known =
-                        Optional.of(
-                                new Known(
-                                        dated.wasAhead() ? memory.dueAtOnce() : memory,
-                                        done,
-                                        before.map(Known::times).orElse(0) + 1,
-                                        before.map(Known::firstDay).orElse(day),
-                                        day));
+                Memory memory = scheduler.review(before.map(Known::memory), rating.get(), dated.at());
+                known = Optional.of(new Known(
+                        dated.wasAhead() ? memory.dueAtOnce() : memory,
+                        done,
+                        before.map(Known::times).orElse(0) + 1,
+                        before.map(Known::firstDay).orElse(day),
+                        day));
             }
             if (done.isSubmission()) {
                 String verdict = rating.isPresent() ? Verdict.ACCEPTED.code() : done.reason();

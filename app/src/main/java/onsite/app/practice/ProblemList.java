@@ -58,37 +58,30 @@ public record ProblemList(
             ExerciseSearch search,
             List<Standing> standings) {
         Progress progress = Progress.in(query.language(), standings);
-        List<Company> coding =
-                companies.stream().filter(each -> !each.typical().topics().isEmpty()).toList();
-        Optional<Company> company =
-                coding.stream()
-                        .filter(each -> query.company().equals(Optional.of(each.slug().text())))
-                        .findFirst();
+        List<Company> coding = companies.stream()
+                .filter(each -> !each.typical().topics().isEmpty())
+                .toList();
+        Optional<Company> company = coding.stream()
+                .filter(each -> query.company().equals(Optional.of(each.slug().text())))
+                .findFirst();
         Optional<Roadmap.Topic> road =
-                query.roadmap()
-                        .flatMap(id -> catalog.guide().roadmap().flatMap(map -> map.topic(id)));
+                query.roadmap().flatMap(id -> catalog.guide().roadmap().flatMap(map -> map.topic(id)));
         Optional<KnownList> searched = KnownList.named(lists, query.text());
-        Optional<KnownList> list =
-                searched.or(() ->
-                        lists.stream()
-                                .filter(each -> query.list().equals(Optional.of(each.id())))
-                                .findFirst());
+        Optional<KnownList> list = searched.or(() -> lists.stream()
+                .filter(each -> query.list().equals(Optional.of(each.id())))
+                .findFirst());
         List<Row> rows =
-                search
-                        .find(
-                                exercises.all(ExerciseId.PROBLEM),
-                                searched.isPresent() ? "" : query.text())
-                        .stream()
+                search.find(exercises.all(ExerciseId.PROBLEM), searched.isPresent() ? "" : query.text()).stream()
                         .flatMap(found -> catalog.problem(found.exercise().id()).stream())
                         .filter(problem -> fits(query, problem, progress))
-                        .filter(problem -> company.map(c -> isTypical(c, problem)).orElse(true))
-                        .filter(problem -> list.map(l -> l.has(problem)).orElse(true))
                         .filter(problem ->
-                                road.map(t -> t.problems().contains(problem.slug())).orElse(true))
-                        .map(problem ->
-                                new Row(
-                                        problem.slug().text(),
-                                        progress.with(problem.slug()).state()))
+                                company.map(c -> isTypical(c, problem)).orElse(true))
+                        .filter(problem -> list.map(l -> l.has(problem)).orElse(true))
+                        .filter(problem -> road.map(t -> t.problems().contains(problem.slug()))
+                                .orElse(true))
+                        .map(problem -> new Row(
+                                problem.slug().text(),
+                                progress.with(problem.slug()).state()))
                         .toList();
         return new ProblemList(query, rows, filters(query, catalog, coding, lists), road, company);
     }
@@ -104,11 +97,8 @@ public record ProblemList(
         return company.typical().topics().stream()
                 .sorted()
                 .map(topic -> topic.replace('-', ' '))
-                .collect(
-                        Collectors.joining(
-                                ", ",
-                                "To get ready for " + company.name() + ", practice these topics: ",
-                                "."));
+                .collect(Collectors.joining(
+                        ", ", "To get ready for " + company.name() + ", practice these topics: ", "."));
     }
 
     private static boolean isTypical(Company company, Problem problem) {
@@ -120,7 +110,9 @@ public record ProblemList(
         return query.topic().map(problem.topics()::contains).orElse(true)
                 && query.difficulty().map(d -> d == problem.difficulty()).orElse(true)
                 && query.category().map(c -> c == problem.category()).orElse(true)
-                && query.state().map(s -> s == progress.with(problem.slug()).state()).orElse(true);
+                && query.state()
+                        .map(s -> s == progress.with(problem.slug()).state())
+                        .orElse(true);
     }
 
     public static Optional<String> leetCodeNumber(Collection<String> aliases) {
@@ -151,16 +143,8 @@ public record ProblemList(
                                 query.company(),
                                 companies,
                                 each -> new Choice(each.slug().text(), each.name())),
-                        filter(
-                                "list",
-                                query.list(),
-                                lists,
-                                each -> new Choice(each.id(), each.name())),
-                        filter(
-                                "topic",
-                                query.topic(),
-                                topics,
-                                each -> new Choice(each, each.replace('-', ' '))),
+                        filter("list", query.list(), lists, each -> new Choice(each.id(), each.name())),
+                        filter("topic", query.topic(), topics, each -> new Choice(each, each.replace('-', ' '))),
                         filter(
                                 "language",
                                 query.language().map(Language::id),

@@ -75,7 +75,10 @@ public record ProblemQuery(
     /// Whether it only searches, which the page of search results does for all kinds.
     public boolean onlySearches() {
         return !text.isEmpty()
-                && parameters().values().stream().filter(value -> !value.isEmpty()).count() == 1;
+                && parameters().values().stream()
+                                .filter(value -> !value.isEmpty())
+                                .count()
+                        == 1;
     }
 
     public String address() {

@@ -24,8 +24,7 @@ public record Progress(Map<ExerciseId, With> exercises) {
             return new With(
                     reached.compareTo(state) > 0 ? reached : state,
                     tries + standing.submissions(),
-                    last.filter(at -> at.isAfter(standing.lastAt()))
-                            .or(() -> Optional.of(standing.lastAt())));
+                    last.filter(at -> at.isAfter(standing.lastAt())).or(() -> Optional.of(standing.lastAt())));
         }
     }
 
@@ -42,10 +41,7 @@ public record Progress(Map<ExerciseId, With> exercises) {
         Map<ExerciseId, With> exercises = new HashMap<>();
         for (Standing standing : standings) {
             if (language.isEmpty() || language.get() == standing.language()) {
-                exercises.merge(
-                        standing.exercise(),
-                        With.NOTHING.and(standing),
-                        (before, now) -> before.and(standing));
+                exercises.merge(standing.exercise(), With.NOTHING.and(standing), (before, now) -> before.and(standing));
             }
         }
         return new Progress(exercises);

@@ -33,18 +33,14 @@ public record RateView(
 
         /// One for each rating.
         public static List<Grade> all(
-                Scheduler scheduler,
-                Optional<Memory> before,
-                Instant now,
-                Optional<Rating> offered) {
+                Scheduler scheduler, Optional<Memory> before, Instant now, Optional<Rating> offered) {
             return Stream.of(Rating.values())
-                    .map(rating ->
-                            new Grade(
-                                    rating.number(),
-                                    Words.capital(rating.id()),
-                                    Intervals.words(
-                                            scheduler.review(before, rating, now).interval()),
-                                    offered.equals(Optional.of(rating))))
+                    .map(rating -> new Grade(
+                            rating.number(),
+                            Words.capital(rating.id()),
+                            Intervals.words(
+                                    scheduler.review(before, rating, now).interval()),
+                            offered.equals(Optional.of(rating))))
                     .toList();
         }
     }

@@ -24,17 +24,13 @@ public record RatedView(String submission, String reason, List<Choice> choices, 
         return practice.now()
                 .of(stored.submission().exercise())
                 .filter(solved -> solved.last().cause().equals(stored.id().text()))
-                .map(solved ->
-                        new RatedView(
-                                stored.id().text(),
-                                solved.last().reason(),
-                                Stream.of(Rating.values())
-                                        .map(rating ->
-                                                new Choice(
-                                                        rating.number(),
-                                                        Words.capital(rating.id()),
-                                                        rating == solved.rating()))
-                                        .toList(),
-                                Intervals.words(solved.memory().interval())));
+                .map(solved -> new RatedView(
+                        stored.id().text(),
+                        solved.last().reason(),
+                        Stream.of(Rating.values())
+                                .map(rating -> new Choice(
+                                        rating.number(), Words.capital(rating.id()), rating == solved.rating()))
+                                .toList(),
+                        Intervals.words(solved.memory().interval())));
     }
 }

@@ -5,5 +5,4 @@ package onsite.app.practice;
 /// @param daysLeast since the review before
 /// @param daysMost the longest wait that counts here; `Integer.MAX_VALUE` for no bound
 /// @param foreseen how many the model of memory foresaw to be recalled
-public record RecallAfter(
-        int daysLeast, int daysMost, int reviews, int recalled, double foreseen) {}
+public record RecallAfter(int daysLeast, int daysMost, int reviews, int recalled, double foreseen) {}

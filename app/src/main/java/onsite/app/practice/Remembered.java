@@ -36,19 +36,10 @@ public record Remembered(
         Map<ExerciseId, LocalDate> failed,
         Map<Discipline, Integer> minutes,
         List<RecallAfter> recall) {
-    static final Remembered NOTHING =
-            new Remembered(
-                    Map.of(),
-                    Set.of(),
-                    Collections.emptySortedMap(),
-                    Map.of(),
-                    Map.of(),
-                    Map.of(),
-                    Map.of(),
-                    List.of());
+    static final Remembered NOTHING = new Remembered(
+            Map.of(), Set.of(), Collections.emptySortedMap(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
 
-    static Remembered of(
-            Collection<Practiced> practiced, Function<ExerciseId, Discipline> disciplines) {
+    static Remembered of(Collection<Practiced> practiced, Function<ExerciseId, Discipline> disciplines) {
         Map<ExerciseId, Known> exercises = new HashMap<>();
         Set<ExerciseId> asked = new HashSet<>();
         Map<LocalDate, DayOfPractice> days = new HashMap<>();
@@ -65,14 +56,15 @@ public record Remembered(
                 recall.add(each.recall());
                 continue;
             }
-            int spent = each.days().values().stream().mapToInt(DayOfPractice::minutes).sum();
+            int spent = each.days().values().stream()
+                    .mapToInt(DayOfPractice::minutes)
+                    .sum();
             if (spent > 0) {
                 minutes.merge(disciplines.apply(id), spent, Integer::sum);
             }
             each.verdicts()
-                    .forEach((verdict, count) ->
-                            verdicts.computeIfAbsent(verdict, code -> new HashMap<>())
-                                    .put(id, count));
+                    .forEach((verdict, count) -> verdicts.computeIfAbsent(verdict, code -> new HashMap<>())
+                            .put(id, count));
             if (each.tries() > 0) {
                 unsolved.put(id, each.tries());
                 failed.put(id, Collections.max(each.days().keySet()));
@@ -103,7 +95,9 @@ public record Remembered(
 
     /// What they finished of one kind.
     public List<Known> all(String kind) {
-        return exercises.values().stream().filter(known -> known.exercise().is(kind)).toList();
+        return exercises.values().stream()
+                .filter(known -> known.exercise().is(kind))
+                .toList();
     }
 
     public DayOfPractice on(LocalDate day) {

@@ -52,19 +52,15 @@ public final class SelfRating {
                 log.lastRated(exercise.id()).isPresent(),
                 justDone.isPresent(),
                 justDone.flatMap(_ -> next.apply(exercise.id())),
-                RateView.Grade.all(
-                        history.scheduler().withoutSteps(), before, now, Optional.empty()));
+                RateView.Grade.all(history.scheduler().withoutSteps(), before, now, Optional.empty()));
     }
 
     /// Such as `Done 2 times, due in 8 days`.
     public static String state(Known known, Instant now, ZoneId zone) {
         Instant due = known.dueAt(zone);
-        Duration left =
-                known.memory().interval().toDays() == 0
-                        ? Duration.between(now, due)
-                        : Duration.ofDays(
-                                ChronoUnit.DAYS.between(
-                                        StudyDay.of(now, zone), StudyDay.of(due, zone)));
+        Duration left = known.memory().interval().toDays() == 0
+                ? Duration.between(now, due)
+                : Duration.ofDays(ChronoUnit.DAYS.between(StudyDay.of(now, zone), StudyDay.of(due, zone)));
         return "Done "
                 + (known.times() == 1 ? "once" : known.times() + " times")
                 + (left.isPositive() ? ", due in " + Intervals.words(left) : ", due now");
@@ -75,15 +71,10 @@ public final class SelfRating {
         Rating rating = Forms.rating(context);
         int minutes = Forms.whole(context, "minutes");
         if (minutes < 1 || minutes > OwnExercise.MINUTES_MAX) {
-            throw new Refusal(
-                    422,
-                    "Too long",
-                    "An exercise takes 1 to " + OwnExercise.MINUTES_MAX + " minutes.");
+            throw new Refusal(422, "Too long", "An exercise takes 1 to " + OwnExercise.MINUTES_MAX + " minutes.");
         }
         if (times(exercise) == Forms.whole(context, "times")) { // sent twice counts once
-            log.add(
-                    Done.rated(
-                            exercise.id(), rating, Duration.ofMinutes(minutes), clock.instant()));
+            log.add(Done.rated(exercise.id(), rating, Duration.ofMinutes(minutes), clock.instant()));
         }
         context.redirect(Exercises.address(exercise.id()), HttpStatus.SEE_OTHER);
     }
@@ -94,8 +85,7 @@ public final class SelfRating {
 
     /// Takes the last rating back.
     public void undo(Context context, Exercise exercise) {
-        log.lastRated(exercise.id(), clock.instant())
-                .ifPresent(last -> log.takeBack(last, clock.instant()));
+        log.lastRated(exercise.id(), clock.instant()).ifPresent(last -> log.takeBack(last, clock.instant()));
         context.redirect(Exercises.address(exercise.id()), HttpStatus.SEE_OTHER);
     }
 }

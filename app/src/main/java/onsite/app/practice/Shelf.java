@@ -34,26 +34,13 @@ public record Shelf(
 
     /// With exercises that people can do in every language.
     public Shelf(
-            String kind,
-            String name,
-            boolean showsSubmissions,
-            Supplier<List<Exercise>> exercises,
-            Listing listing) {
+            String kind, String name, boolean showsSubmissions, Supplier<List<Exercise>> exercises, Listing listing) {
         this(kind, name, showsSubmissions, exercises, listing, _ -> List.of(Language.values()));
     }
 
     /// With a tile of its own, and a list at `/practice/KIND`.
-    public Shelf(
-            String kind,
-            String name,
-            boolean showsSubmissions,
-            Supplier<List<Exercise>> exercises) {
-        this(
-                kind,
-                name,
-                showsSubmissions,
-                exercises,
-                Listing.of(name, Listing.USUAL_PLACE, Exercises.list(kind), ""));
+    public Shelf(String kind, String name, boolean showsSubmissions, Supplier<List<Exercise>> exercises) {
+        this(kind, name, showsSubmissions, exercises, Listing.of(name, Listing.USUAL_PLACE, Exercises.list(kind), ""));
     }
 
     public Shelf(String kind, String name, Supplier<List<Exercise>> exercises) {
@@ -66,12 +53,9 @@ public record Shelf(
 
     /// Only the exercises that people can do in one of these languages, and those that are `kept`.
     Shelf in(Collection<Language> known, Predicate<ExerciseId> kept) {
-        List<Exercise> left =
-                exercises.get().stream()
-                        .filter(each ->
-                                !Collections.disjoint(known, languages.apply(each))
-                                        || kept.test(each.id()))
-                        .toList();
+        List<Exercise> left = exercises.get().stream()
+                .filter(each -> !Collections.disjoint(known, languages.apply(each)) || kept.test(each.id()))
+                .toList();
         return new Shelf(kind, name, showsSubmissions, () -> left, listing, languages);
     }
 
@@ -86,7 +70,8 @@ public record Shelf(
             }
             names.put(exercise.id().slug().text(), exercise.id().slug());
             names.put(exercise.name(), exercise.id().slug());
-            exercise.aliases().forEach(alias -> names.putIfAbsent(alias, exercise.id().slug()));
+            exercise.aliases()
+                    .forEach(alias -> names.putIfAbsent(alias, exercise.id().slug()));
         }
         String noun = kind.equals(ExerciseId.OWN) ? "exercise" : kind;
         throw new Refusal(

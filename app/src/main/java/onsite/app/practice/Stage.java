@@ -29,9 +29,7 @@ public record Stage(ExerciseId exercise, int number) {
         Matcher form = FORM.matcher(id.slug().text());
         return divides(id) && form.matches()
                 ? Optional.of(
-                        new Stage(
-                                new ExerciseId(id.kind(), new Slug(form.group(1))),
-                                Integer.parseInt(form.group(2))))
+                        new Stage(new ExerciseId(id.kind(), new Slug(form.group(1))), Integer.parseInt(form.group(2))))
                 : Optional.empty();
     }
 
@@ -43,8 +41,7 @@ public record Stage(ExerciseId exercise, int number) {
     /// The interview question about the same design.
     public static ExerciseId question(Slug design) {
         // A question about the system behind a chat has the plain name.
-        return ExerciseId.question(
-                design.text().equals("chat") ? new Slug("chat-objects") : design);
+        return ExerciseId.question(design.text().equals("chat") ? new Slug("chat-objects") : design);
     }
 
     /// All ids under which people submit code for an exercise.
@@ -52,8 +49,7 @@ public record Stage(ExerciseId exercise, int number) {
         return divides(exercise)
                 ? Stream.concat(
                                 Stream.of(exercise),
-                                IntStream.rangeClosed(1, MAX)
-                                        .mapToObj(number -> new Stage(exercise, number).id()))
+                                IntStream.rangeClosed(1, MAX).mapToObj(number -> new Stage(exercise, number).id()))
                         .toList()
                 : List.of(exercise);
     }

@@ -13,11 +13,18 @@ import onsite.exercise.interview.Question;
 /// @param fitting stories that were written for the question or its theme
 public record StoriesAtHand(String question, List<StoryView> fitting, List<StoryView> others) {
     public static StoriesAtHand of(Question question, Journal journal) {
-        List<Story> all = journal.entries(Kind.STORY).current().stream().map(Entry::body).toList();
+        List<Story> all =
+                journal.entries(Kind.STORY).current().stream().map(Entry::body).toList();
         return new StoriesAtHand(
                 question.slug().text(),
-                all.stream().filter(story -> fits(story, question)).map(StoryView::of).toList(),
-                all.stream().filter(story -> !fits(story, question)).map(StoryView::of).toList());
+                all.stream()
+                        .filter(story -> fits(story, question))
+                        .map(StoryView::of)
+                        .toList(),
+                all.stream()
+                        .filter(story -> !fits(story, question))
+                        .map(StoryView::of)
+                        .toList());
     }
 
     private static boolean fits(Story story, Question question) {

@@ -18,12 +18,7 @@ import onsite.career.story.Story;
 /// @param toFix such as `2 things to fix`; empty if there's nothing
 /// @param aloud such as `Takes about 55 seconds. You have two minutes.`
 public record StoryView(
-        String title,
-        List<PartView> parts,
-        String numbers,
-        List<String> remarks,
-        String toFix,
-        String aloud) {
+        String title, List<PartView> parts, String numbers, List<String> remarks, String toFix, String aloud) {
 
     /// @param share of the story, such as `17%`
     /// @param text in which each "we" that should be an "I" is marked
@@ -33,7 +28,9 @@ public record StoryView(
         Feedback feedback = Feedback.of(story);
         return new StoryView(
                 story.title(),
-                Stream.of(Part.values()).map(part -> part(story, feedback, part)).toList(),
+                Stream.of(Part.values())
+                        .map(part -> part(story, feedback, part))
+                        .toList(),
                 story.numbers(),
                 feedback.remarks().stream()
                         .filter(remark -> remark.part().isEmpty())
@@ -42,9 +39,7 @@ public record StoryView(
                 feedback.remarks().isEmpty()
                         ? ""
                         : Words.count(feedback.remarks().size(), "thing to fix", "things to fix"),
-                feedback.aloud().isZero()
-                        ? ""
-                        : "Takes about " + about(feedback.aloud()) + ". You have two minutes.");
+                feedback.aloud().isZero() ? "" : "Takes about " + about(feedback.aloud()) + ". You have two minutes.");
     }
 
     private static PartView part(Story story, Feedback feedback, Part part) {
@@ -53,9 +48,7 @@ public record StoryView(
                 story.part(part).isBlank()
                         ? ""
                         : Objects.requireNonNull(feedback.shares().get(part)) + "%",
-                part == Part.ACTION
-                        ? marked(story.part(part), feedback.we())
-                        : Marked.plain(story.part(part)),
+                part == Part.ACTION ? marked(story.part(part), feedback.we()) : Marked.plain(story.part(part)),
                 remarks(feedback, part));
     }
 
@@ -82,8 +75,6 @@ public record StoryView(
     private static String about(Duration aloud) {
         long seconds = Math.max(5, Math.round(aloud.toSeconds() / 5.0) * 5);
         String rest = seconds % 60 == 0 ? "" : " " + seconds % 60 + " seconds";
-        return seconds < 60
-                ? seconds + " seconds"
-                : Words.count((int) seconds / 60, "minute", "minutes") + rest;
+        return seconds < 60 ? seconds + " seconds" : Words.count((int) seconds / 60, "minute", "minutes") + rest;
     }
 }

@@ -48,8 +48,7 @@ public final class SubmissionRatings {
 
     /// @param expected the time that an exercise takes a candidate who is ready
     /// @param zone where the candidate is now
-    public SubmissionRatings(
-            Journal journal, Function<ExerciseId, Optional<Duration>> expected, ZoneId zone) {
+    public SubmissionRatings(Journal journal, Function<ExerciseId, Optional<Duration>> expected, ZoneId zone) {
         this.journal = journal;
         this.expected = expected;
         this.zone = zone;
@@ -61,35 +60,32 @@ public final class SubmissionRatings {
         PracticeLog.Unrated found = journal.practice().unrated(ratedUpTo);
         ratedUpTo = found.rated();
         // A transaction for each, because an import may bring years of submissions.
-        for (ExerciseId id : found.exercises().stream().map(Stage::whole).distinct().toList()) {
+        for (ExerciseId id :
+                found.exercises().stream().map(Stage::whole).distinct().toList()) {
             journal.together(() -> journal.done().add(unrated(id)));
         }
     }
 
     private List<Done> unrated(ExerciseId exercise) {
-        var solving =
-                new Solving(
-                        expected.apply(exercise).orElse(ExpectedTime.of(Difficulty.MEDIUM)),
-                        journal.interviews().steps(InterviewLog.name(exercise)));
+        var solving = new Solving(
+                expected.apply(exercise).orElse(ExpectedTime.of(Difficulty.MEDIUM)),
+                journal.interviews().steps(InterviewLog.name(exercise)));
         List<Done> done = new ArrayList<>();
         for (Attempt attempt : journal.practice().of(Stage.ids(exercise))) {
             boolean changed = !attempt.rated() || !done.isEmpty();
             Duration spent = solving.spent(attempt);
             Optional<Boolean> complexityRight =
-                    changed && attempt.stated()
-                            ? isComplexityRight(attempt.id())
-                            : Optional.empty();
+                    changed && attempt.stated() ? isComplexityRight(attempt.id()) : Optional.empty();
             Optional<RatedAttempt> rated =
                     solving.evidence(attempt, complexityRight).map(RatingRule::rate);
             if (changed) {
-                done.add(
-                        new Done(
-                                attempt.id().text(),
-                                exercise,
-                                rated.map(RatedAttempt::rating),
-                                rated.map(each -> reason(exercise, each)).orElse(attempt.verdict()),
-                                spent,
-                                attempt.at()));
+                done.add(new Done(
+                        attempt.id().text(),
+                        exercise,
+                        rated.map(RatedAttempt::rating),
+                        rated.map(each -> reason(exercise, each)).orElse(attempt.verdict()),
+                        spent,
+                        attempt.at()));
             }
         }
         return done;
@@ -110,12 +106,11 @@ public final class SubmissionRatings {
                 .flatMap(Judgement::complexity)
                 .flatMap(complexity -> complexity.statement())
                 .map(Statement::outcome)
-                .flatMap(outcome ->
-                        switch (outcome) {
-                            case CONFIRMED -> Optional.of(true);
-                            case REFUTED -> Optional.of(false);
-                            case NOT_CLEAR -> Optional.empty();
-                        });
+                .flatMap(outcome -> switch (outcome) {
+                    case CONFIRMED -> Optional.of(true);
+                    case REFUTED -> Optional.of(false);
+                    case NOT_CLEAR -> Optional.empty();
+                });
     }
 
     /// How far the candidate got with an exercise, submission by submission.
@@ -150,10 +145,7 @@ public final class SubmissionRatings {
                 minutesToday = 0;
             }
             long minutes =
-                    Math.clamp(
-                            Duration.between(dayBeganAt, attempt.at()).toMinutes(),
-                            1,
-                            2 * expected.toMinutes());
+                    Math.clamp(Duration.between(dayBeganAt, attempt.at()).toMinutes(), 1, 2 * expected.toMinutes());
             long more = minutes - minutesToday;
             minutesToday = minutes;
             worked = worked.plusMinutes(more);
@@ -179,22 +171,19 @@ public final class SubmissionRatings {
             boolean first = solvedAt.equals(Instant.EPOCH);
             Optional<Evidence> evidence = Optional.empty();
             if (first || !dayOf(solvedAt).equals(dayOf(attempt.at()))) {
-                List<Help> opened =
-                        steps.stream()
-                                .filter(step -> step.at().isAfter(solvedAt))
-                                .filter(step -> !step.at().isAfter(attempt.at()))
-                                .map(step -> step.body().kind())
-                                .toList();
-                evidence =
-                        Optional.of(
-                                new Evidence(
-                                        true,
-                                        most,
-                                        (int) opened.stream().filter(Help.HINT::equals).count(),
-                                        opened.contains(Help.EDITORIAL),
-                                        time(attempt, most),
-                                        first ? expected : expected.dividedBy(2),
-                                        complexityRight));
+                List<Help> opened = steps.stream()
+                        .filter(step -> step.at().isAfter(solvedAt))
+                        .filter(step -> !step.at().isAfter(attempt.at()))
+                        .map(step -> step.body().kind())
+                        .toList();
+                evidence = Optional.of(new Evidence(
+                        true,
+                        most,
+                        (int) opened.stream().filter(Help.HINT::equals).count(),
+                        opened.contains(Help.EDITORIAL),
+                        time(attempt, most),
+                        first ? expected : expected.dividedBy(2),
+                        complexityRight));
                 solvedAt = attempt.at();
             }
             submissions.clear();
@@ -207,9 +196,7 @@ public final class SubmissionRatings {
         private Optional<Duration> time(Attempt solved, int submissions) {
             return this.submissions.size() > 1
                     ? Optional.of(worked)
-                    : submissions == 1
-                            ? Optional.empty()
-                            : Optional.of(Duration.between(firstAt, solved.at()));
+                    : submissions == 1 ? Optional.empty() : Optional.of(Duration.between(firstAt, solved.at()));
         }
 
         private LocalDate dayOf(Instant at) {

@@ -14,12 +14,11 @@ import onsite.systems.run.SystemGuide;
 /// The systems that people run and break, for lists and search alone: nobody plans or rates them.
 public final class SystemShelf {
     public static final String KIND = "systems";
-    static final Shelf ALL =
-            new Shelf(
-                            KIND,
-                            "Systems you can run",
-                            () -> SystemGuide.all().stream().map(SystemShelf::exercise).toList())
-                    .listed(Listing.SYSTEMS);
+    static final Shelf ALL = new Shelf(
+                    KIND,
+                    "Systems you can run",
+                    () -> SystemGuide.all().stream().map(SystemShelf::exercise).toList())
+            .listed(Listing.SYSTEMS);
 
     private SystemShelf() {}
 

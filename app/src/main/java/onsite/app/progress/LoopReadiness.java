@@ -78,10 +78,8 @@ public final class LoopReadiness {
     public List<RoundReadiness> rounds(Remembered remembered) {
         Instant now = clock.instant();
         Map<Discipline, Demand> demands = demands();
-        Map<String, TopicMastery> mastery =
-                history.mastery(history.withoutSelfGrades(remembered), now);
-        return Readiness.ofLoop(
-                loop().rounds().keySet(), demands, mastery, mocks(demands, mastery, now), now);
+        Map<String, TopicMastery> mastery = history.mastery(history.withoutSelfGrades(remembered), now);
+        return Readiness.ofLoop(loop().rounds().keySet(), demands, mastery, mocks(demands, mastery, now), now);
     }
 
     private static boolean isSelfRated(Known known) {
@@ -114,8 +112,7 @@ public final class LoopReadiness {
         if (demand == null) {
             return OptionalDouble.empty();
         }
-        Map<String, TopicMastery> mastery =
-                history.mastery(history.withoutSelfGrades(history.now()), now);
+        Map<String, TopicMastery> mastery = history.mastery(history.withoutSelfGrades(history.now()), now);
         return OptionalDouble.of(Readiness.of(demand, mastery, List.of(), now).practice());
     }
 
@@ -127,20 +124,17 @@ public final class LoopReadiness {
                 .ours()
                 .filter(exercise -> !exercise.topics().isEmpty())
                 .filter(exercise -> exercise.language().map(languages::contains).orElse(true))
-                .forEach(exercise ->
-                        exercise.rounds().stream()
-                                .map(Discipline::of)
-                                .distinct()
-                                .forEach(discipline ->
-                                        weights.computeIfAbsent(discipline, _ -> new HashMap<>())
-                                                .merge(
-                                                        exercise.topics().getFirst(),
-                                                        exercise.isBrief() ? BRIEF_WEIGHT : 1,
-                                                        Double::sum)));
+                .forEach(exercise -> exercise.rounds().stream()
+                        .map(Discipline::of)
+                        .distinct()
+                        .forEach(discipline -> weights.computeIfAbsent(discipline, _ -> new HashMap<>())
+                                .merge(
+                                        exercise.topics().getFirst(),
+                                        exercise.isBrief() ? BRIEF_WEIGHT : 1,
+                                        Double::sum)));
         Map<Discipline, Demand> demands = new EnumMap<>(Discipline.class);
         Map<String, String> names = names();
-        weights.forEach((discipline, topics) ->
-                demands.put(discipline, new Demand(discipline, topics, names)));
+        weights.forEach((discipline, topics) -> demands.put(discipline, new Demand(discipline, topics, names)));
         return demands;
     }
 
@@ -156,17 +150,14 @@ public final class LoopReadiness {
     }
 
     private static String named(String topic) {
-        return ACRONYMS.contains(topic)
-                ? topic.toUpperCase(Locale.ROOT)
-                : Words.capital(topic.replace('-', ' '));
+        return ACRONYMS.contains(topic) ? topic.toUpperCase(Locale.ROOT) : Words.capital(topic.replace('-', ' '));
     }
 
     /// Rounds with a result. One that began without a prediction is compared with today's.
-    private List<MockResult> mocks(
-            Map<Discipline, Demand> demands, Map<String, TopicMastery> mastery, Instant now) {
+    private List<MockResult> mocks(Map<Discipline, Demand> demands, Map<String, TopicMastery> mastery, Instant now) {
         Map<Discipline, Double> today = new EnumMap<>(Discipline.class);
-        demands.forEach((discipline, demand) ->
-                today.put(discipline, Readiness.of(demand, mastery, List.of(), now).practice()));
+        demands.forEach((discipline, demand) -> today.put(
+                discipline, Readiness.of(demand, mastery, List.of(), now).practice()));
         return rounds.all().stream()
                 .flatMap(round ->
                         Optional.ofNullable(today.get(Discipline.of(round.plan().type())))
@@ -177,11 +168,10 @@ public final class LoopReadiness {
 
     private Optional<MockResult> mock(RoundState round, double practice) {
         return votes.apply(round)
-                .map(vote ->
-                        new MockResult(
-                                Discipline.of(round.plan().type()),
-                                round.plan().foreseen().orElse(practice),
-                                vote.rank() / (double) Grade.STRONG_YES.rank(),
-                                round.endedAt().orElse(round.startedAt())));
+                .map(vote -> new MockResult(
+                        Discipline.of(round.plan().type()),
+                        round.plan().foreseen().orElse(practice),
+                        vote.rank() / (double) Grade.STRONG_YES.rank(),
+                        round.endedAt().orElse(round.startedAt())));
     }
 }

@@ -25,11 +25,7 @@ public final class MemoryReplayCommand implements Callable<Integer> {
 
     private final Surroundings surroundings;
 
-    @Option(
-            names = "--ratings",
-            required = true,
-            paramLabel = "R,R,…",
-            description = "1 again, 2 hard, 3 good, 4 easy")
+    @Option(names = "--ratings", required = true, paramLabel = "R,R,…", description = "1 again, 2 hard, 3 good, 4 easy")
     private String ratings = "";
 
     @Option(
@@ -39,9 +35,7 @@ public final class MemoryReplayCommand implements Callable<Integer> {
             description = "day of each review, counted from the first; 0.5 is half a day")
     private String days = "";
 
-    @Option(
-            names = "--no-steps",
-            description = "leave out the first steps, which last only minutes")
+    @Option(names = "--no-steps", description = "leave out the first steps, which last only minutes")
     private boolean noSteps;
 
     @Option(names = "--json", description = "print one JSON list")
@@ -69,9 +63,8 @@ public final class MemoryReplayCommand implements Callable<Integer> {
         List<String> ratingWords = words(ratings);
         List<String> dayWords = words(days);
         if (ratingWords.size() != dayWords.size()) {
-            throw new BadInput(
-                    "Each rating needs a day, but there are %s ratings and %s days."
-                            .formatted(ratingWords.size(), dayWords.size()));
+            throw new BadInput("Each rating needs a day, but there are %s ratings and %s days."
+                    .formatted(ratingWords.size(), dayWords.size()));
         }
         List<Replay.Review> reviews = new ArrayList<>();
         double last = 0;
@@ -79,14 +72,11 @@ public final class MemoryReplayCommand implements Callable<Integer> {
             double day = day(dayWords.get(i));
             if (i == 0 && day != 0) {
                 throw new BadInput(
-                        "Days count from the first review, so the first one is 0, not "
-                                + dayWords.get(i)
-                                + ".");
+                        "Days count from the first review, so the first one is 0, not " + dayWords.get(i) + ".");
             }
             if (day < last) {
-                throw new BadInput(
-                        "Day %s comes after day %s. List the reviews in order."
-                                .formatted(dayWords.get(i), dayWords.get(i - 1)));
+                throw new BadInput("Day %s comes after day %s. List the reviews in order."
+                        .formatted(dayWords.get(i), dayWords.get(i - 1)));
             }
             last = day;
             reviews.add(new Replay.Review(rating(ratingWords.get(i)), day));
@@ -107,8 +97,7 @@ public final class MemoryReplayCommand implements Callable<Integer> {
     }
 
     private static BadInput notARating(String word) {
-        return new BadInput(
-                "'" + word + "' isn't a rating. Use 1 (again), 2 (hard), 3 (good) or 4 (easy).");
+        return new BadInput("'" + word + "' isn't a rating. Use 1 (again), 2 (hard), 3 (good) or 4 (easy).");
     }
 
     private static double day(String word) {
@@ -144,16 +133,15 @@ public final class MemoryReplayCommand implements Callable<Integer> {
         var out = surroundings.terminal().out();
         out.println("     day  rating  recall before   stability  difficulty  next review  state");
         for (Replay.Step step : steps) {
-            out.println(
-                    Text.right(number(step.review().day(), 3), 8)
-                            + "  "
-                            + Text.padded(step.review().rating().id(), 6)
-                            + Text.right(number(100 * step.retrievability(), 1) + "%", 15)
-                            + Text.right(number(step.memory().state().stability(), 4), 12)
-                            + Text.right(number(step.memory().state().difficulty(), 4), 12)
-                            + Text.right(interval(step.memory().interval()), 13)
-                            + "  "
-                            + phase(step.memory().phase()));
+            out.println(Text.right(number(step.review().day(), 3), 8)
+                    + "  "
+                    + Text.padded(step.review().rating().id(), 6)
+                    + Text.right(number(100 * step.retrievability(), 1) + "%", 15)
+                    + Text.right(number(step.memory().state().stability(), 4), 12)
+                    + Text.right(number(step.memory().state().difficulty(), 4), 12)
+                    + Text.right(interval(step.memory().interval()), 13)
+                    + "  "
+                    + phase(step.memory().phase()));
         }
     }
 
@@ -168,11 +156,7 @@ public final class MemoryReplayCommand implements Callable<Integer> {
         if (days > 0) {
             return days == 1 ? "in 1 day" : "in " + days + " days";
         }
-        return "in "
-                + (interval.toSecondsPart() == 0
-                        ? interval.toMinutes()
-                        : interval.toMinutes() + ".5")
-                + " min";
+        return "in " + (interval.toSecondsPart() == 0 ? interval.toMinutes() : interval.toMinutes() + ".5") + " min";
     }
 
     private static String phase(Phase phase) {

@@ -42,8 +42,7 @@ import onsite.exercise.interview.RoundType;
 /// How practice has gone: days, memory, mistakes, readiness.
 public final class ProgressPages implements Routes {
     private static final RoundReadiness WITHOUT_CONTENT =
-            new RoundReadiness(
-                    Discipline.CODING, 0, 0, 0, 1, 0, 0, "There are no exercises yet.", List.of());
+            new RoundReadiness(Discipline.CODING, 0, 0, 0, 1, 0, 0, "There are no exercises yet.", List.of());
 
     private static final int WEEKS = 26;
     private static final int COMING_DAYS = 14;
@@ -72,34 +71,31 @@ public final class ProgressPages implements Routes {
         List<RoundReadiness> rounds = readiness.of(visit).rounds(remembered);
         List<RoundReadiness> ready = rounds.isEmpty() ? List.of(WITHOUT_CONTENT) : rounds;
         Set<Discipline> selfRated = readiness.of(visit).selfRated(ready, remembered);
-        var view =
-                new ProgressView(
-                        weeks(remembered, today),
-                        (int)
-                                remembered.days().tailMap(today.minusDays(27)).values().stream()
-                                        .filter(DayOfPractice::isActive)
-                                        .count(),
-                        retention(remembered, today),
-                        coming(visit, remembered, today),
-                        RecallCurve.of(remembered.recall()),
-                        Mistakes.of(remembered, house.catalog()),
-                        goal(visit, today),
-                        Readiness.summary(ready, selfRated),
-                        visit.next().now(),
-                        readiness.of(visit).loop(),
-                        selfRated,
-                        ready,
-                        StageTimes.of(visit.practice().rounds().all(), frames),
-                        remembered.all(ExerciseId.PROBLEM).size(),
-                        remembered.all(ExerciseId.CARD).size(),
-                        OwnDeck.with(house.decks(), visit.journal()).cards().size());
+        var view = new ProgressView(
+                weeks(remembered, today),
+                (int) remembered.days().tailMap(today.minusDays(27)).values().stream()
+                        .filter(DayOfPractice::isActive)
+                        .count(),
+                retention(remembered, today),
+                coming(visit, remembered, today),
+                RecallCurve.of(remembered.recall()),
+                Mistakes.of(remembered, house.catalog()),
+                goal(visit, today),
+                Readiness.summary(ready, selfRated),
+                visit.next().now(),
+                readiness.of(visit).loop(),
+                selfRated,
+                ready,
+                StageTimes.of(visit.practice().rounds().all(), frames),
+                remembered.all(ExerciseId.PROBLEM).size(),
+                remembered.all(ExerciseId.CARD).size(),
+                OwnDeck.with(house.decks(), visit.journal()).cards().size());
         house.show(context, "progress/progress", "Progress", Chrome.Section.PROGRESS, view);
     }
 
     private static List<ProgressView.Week> weeks(Remembered remembered, LocalDate today) {
         LocalDate monday =
-                today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY))
-                        .minusWeeks(WEEKS - 1L);
+                today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY)).minusWeeks(WEEKS - 1L);
         List<ProgressView.Week> weeks = new ArrayList<>();
         int month = 0;
         for (int i = 0; i < WEEKS; i++) {
@@ -110,16 +106,11 @@ public final class ProgressPages implements Routes {
                 days.add(day(date, remembered.on(date), date.isAfter(today)));
             }
             // A name needs the width of two weeks.
-            boolean named =
-                    first.getMonthValue() != month
-                            && first.getMonthValue() == first.plusWeeks(1).getMonthValue();
+            boolean named = first.getMonthValue() != month
+                    && first.getMonthValue() == first.plusWeeks(1).getMonthValue();
             month = named ? first.getMonthValue() : month;
-            weeks.add(
-                    new ProgressView.Week(
-                            named
-                                    ? first.getMonth().getDisplayName(TextStyle.SHORT, Locale.US)
-                                    : "",
-                            days));
+            weeks.add(new ProgressView.Week(
+                    named ? first.getMonth().getDisplayName(TextStyle.SHORT, Locale.US) : "", days));
         }
         return weeks;
     }
@@ -127,31 +118,25 @@ public final class ProgressPages implements Routes {
     private static ProgressView.Day day(LocalDate date, DayOfPractice done, boolean future) {
         int minutes = done.isActive() ? Math.max(1, done.minutesInAll()) : 0;
         int level = minutes == 0 ? 0 : minutes < 20 ? 1 : minutes < 60 ? 2 : minutes < 120 ? 3 : 4;
-        String what =
-                Stream.of(
-                                Words.count(done.reviews(), "card", "cards"),
-                                Words.count(done.submissions(), "submission", "submissions"),
-                                Words.count(done.others(), "other exercise", "other exercises"),
-                                "about " + minutes + " min")
-                        .filter(count -> !count.startsWith("0 "))
-                        .collect(Collectors.joining(", "));
+        String what = Stream.of(
+                        Words.count(done.reviews(), "card", "cards"),
+                        Words.count(done.submissions(), "submission", "submissions"),
+                        Words.count(done.others(), "other exercise", "other exercises"),
+                        "about " + minutes + " min")
+                .filter(count -> !count.startsWith("0 "))
+                .collect(Collectors.joining(", "));
         String words = DAY.format(date) + ": " + (done.isActive() ? what : "no practice");
         return new ProgressView.Day(level, words, future);
     }
 
     private static List<ProgressView.Recall> retention(Remembered remembered, LocalDate today) {
         SortedMap<LocalDate, int[]> weeks = new TreeMap<>();
-        remembered
-                .days()
-                .tailMap(today.minusWeeks(12))
-                .forEach((day, done) -> {
-                    int[] week =
-                            weeks.computeIfAbsent(
-                                    day.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY)),
-                                    monday -> new int[2]);
-                    week[0] += done.reviews();
-                    week[1] += done.recalled();
-                });
+        remembered.days().tailMap(today.minusWeeks(12)).forEach((day, done) -> {
+            int[] week = weeks.computeIfAbsent(
+                    day.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY)), monday -> new int[2]);
+            week[0] += done.reviews();
+            week[1] += done.recalled();
+        });
         return weeks.entrySet().stream()
                 .filter(week -> week.getValue()[0] > 0)
                 .map(week -> {
@@ -164,14 +149,11 @@ public final class ProgressPages implements Routes {
 
     private List<ProgressView.Coming> coming(Visit visit, Remembered remembered, LocalDate today) {
         Map<LocalDate, Integer> due = new HashMap<>();
-        remembered
-                .all(ExerciseId.CARD)
-                .forEach(card -> {
-                    LocalDate day =
-                            StudyDay.of(
-                                    card.dueAt(visit.practice().zone()), visit.practice().zone());
-                    due.merge(day.isBefore(today) ? today : day, 1, Integer::sum);
-                });
+        remembered.all(ExerciseId.CARD).forEach(card -> {
+            LocalDate day = StudyDay.of(
+                    card.dueAt(visit.practice().zone()), visit.practice().zone());
+            due.merge(day.isBefore(today) ? today : day, 1, Integer::sum);
+        });
         return today.datesUntil(today.plusDays(COMING_DAYS))
                 .filter(due::containsKey)
                 .map(day -> new ProgressView.Coming(DAY.format(day), due.getOrDefault(day, 0)))

@@ -62,9 +62,7 @@ public record ProgressView(
     public record Training(String name, String address) {}
 
     public boolean hasPractice() {
-        return weeks.stream()
-                .flatMap(week -> week.days().stream())
-                .anyMatch(day -> day.level() > 0);
+        return weeks.stream().flatMap(week -> week.days().stream()).anyMatch(day -> day.level() > 0);
     }
 
     public boolean isOnTrack(RoundReadiness round) {
@@ -93,8 +91,9 @@ public record ProgressView(
     /// How many of ten cards the candidate remembered lately.
     public long remembered() {
         int reviews = retention.stream().mapToInt(Recall::reviews).sum();
-        double recalled =
-                retention.stream().mapToDouble(week -> week.reviews() * week.height()).sum();
+        double recalled = retention.stream()
+                .mapToDouble(week -> week.reviews() * week.height())
+                .sum();
         return reviews == 0 ? 0 : Math.round(recalled / reviews / 10);
     }
 }

@@ -11,11 +11,7 @@ import onsite.app.web.Plot;
 /// @param recalled the points of a polyline
 /// @param foreseen likewise
 public record RecallCurve(
-        String recalled,
-        String foreseen,
-        List<Plot.Dot> dots,
-        List<Plot.Tick> across,
-        List<Row> rows) {
+        String recalled, String foreseen, List<Plot.Dot> dots, List<Plot.Tick> across, List<Row> rows) {
     /// @param days such as `4–7`
     public record Row(String days, int reviews, String recalled, String foreseen) {}
 
@@ -39,16 +35,11 @@ public record RecallCurve(
             recalled.append(x).append(',').append(height(share)).append(' ');
             foreseen.append(x).append(',').append(height(chance)).append(' ');
             String days = days(wait);
-            dots.add(
-                    new Plot.Dot(
-                            x,
-                            height(share),
-                            days + " days: " + percent(share) + " of " + wait.reviews()));
+            dots.add(new Plot.Dot(x, height(share), days + " days: " + percent(share) + " of " + wait.reviews()));
             across.add(new Plot.Tick(x, days));
             rows.add(new Row(days, wait.reviews(), percent(share), percent(chance)));
         }
-        return new RecallCurve(
-                recalled.toString().strip(), foreseen.toString().strip(), dots, across, rows);
+        return new RecallCurve(recalled.toString().strip(), foreseen.toString().strip(), dots, across, rows);
     }
 
     private static String days(RecallAfter wait) {

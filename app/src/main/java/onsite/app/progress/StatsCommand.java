@@ -62,11 +62,7 @@ public final class StatsCommand implements Callable<Integer> {
         Decks decks = surroundings.requireCards(all.decks());
         Stats stats;
         try (Store store = Store.open(surroundings.home().database())) {
-            stats =
-                    of(
-                            catalog,
-                            OwnDeck.with(decks, store.journal()),
-                            surroundings.practice(all, store.journal()));
+            stats = of(catalog, OwnDeck.with(decks, store.journal()), surroundings.practice(all, store.journal()));
         }
         var out = surroundings.terminal().out();
         if (json) {
@@ -101,13 +97,8 @@ public final class StatsCommand implements Callable<Integer> {
     private Stats of(Catalog catalog, Decks decks, PracticeHistory history) {
         Remembered remembered = history.now();
         LocalDate today = StudyDay.of(surroundings.clock().instant(), history.zone());
-        CardQueue queue =
-                CardQueue.of(
-                        remembered,
-                        decks,
-                        history.exercises(),
-                        surroundings.clock().instant(),
-                        history.zone());
+        CardQueue queue = CardQueue.of(
+                remembered, decks, history.exercises(), surroundings.clock().instant(), history.zone());
         DayOfPractice all = DayOfPractice.NOTHING;
         int active = 0;
         for (int i = 0; i < DAYS; i++) {
@@ -117,16 +108,14 @@ public final class StatsCommand implements Callable<Integer> {
         }
         Map<String, Counts> categories = new LinkedHashMap<>();
         for (Category category : Category.values()) {
-            List<Problem> there =
-                    catalog.problems().values().stream()
-                            .filter(problem -> problem.category() == category)
-                            .toList();
+            List<Problem> there = catalog.problems().values().stream()
+                    .filter(problem -> problem.category() == category)
+                    .toList();
             if (!there.isEmpty()) {
-                long solved =
-                        there.stream()
-                                .map(problem -> ExerciseId.problem(problem.slug()))
-                                .filter(remembered::isDone)
-                                .count();
+                long solved = there.stream()
+                        .map(problem -> ExerciseId.problem(problem.slug()))
+                        .filter(remembered::isDone)
+                        .count();
                 categories.put(category.id(), new Counts((int) solved, there.size()));
             }
         }

@@ -43,41 +43,35 @@ public final class ExercisePages implements Routes {
 
     private void addTo(RoutesConfig routes, String path, String kind) {
         BiFunction<Visit, Context, Exercise> exercise =
-                (visit, context) ->
-                        visit.practice().exercises().named(kind, context.pathParam("slug"));
-        routes.get(
-                path,
-                context -> {
-                    Visit visit = house.visit(context);
-                    show(visit, context, exercise.apply(visit, context));
-                });
+                (visit, context) -> visit.practice().exercises().named(kind, context.pathParam("slug"));
+        routes.get(path, context -> {
+            Visit visit = house.visit(context);
+            show(visit, context, exercise.apply(visit, context));
+        });
         house.addRating(routes, path, exercise);
     }
 
     private void show(Visit visit, Context context, Exercise exercise) {
-        Optional<Question> question =
-                Optional.ofNullable(questions.questions().get(exercise.id().slug()))
-                        .filter(_ -> exercise.id().is(ExerciseId.QUESTION));
-        String about =
-                question.map(asked -> asked.round().label() + " · " + exercise.group()).orElse("");
-        var view =
-                new ExerciseView(
-                        exercise.id().text(),
-                        exercise.name(),
-                        about,
-                        question.filter(asked -> SHORT_ANSWERS.contains(asked.round())).isPresent()
-                                ? ANSWER_MINUTES
-                                : exercise.minutes(),
-                        exercise.link().orElse(""),
-                        question.map(asked -> Markdown.render(asked.asks())),
-                        question.flatMap(Question::code)
-                                .map(code -> Markdown.render("~~~~java\n" + code + "\n~~~~")),
-                        question.map(Question::followUps).orElse(List.of()),
-                        question.map(Question::touches).orElse(List.of()),
-                        question.filter(asked ->
-                                        Discipline.of(asked.round()) == Discipline.BEHAVIORAL)
-                                .map(asked -> StoriesAtHand.of(asked, visit.journal())),
-                        visit.rating().view(exercise, visit::next));
+        Optional<Question> question = Optional.ofNullable(
+                        questions.questions().get(exercise.id().slug()))
+                .filter(_ -> exercise.id().is(ExerciseId.QUESTION));
+        String about = question.map(asked -> asked.round().label() + " · " + exercise.group())
+                .orElse("");
+        var view = new ExerciseView(
+                exercise.id().text(),
+                exercise.name(),
+                about,
+                question.filter(asked -> SHORT_ANSWERS.contains(asked.round())).isPresent()
+                        ? ANSWER_MINUTES
+                        : exercise.minutes(),
+                exercise.link().orElse(""),
+                question.map(asked -> Markdown.render(asked.asks())),
+                question.flatMap(Question::code).map(code -> Markdown.render("~~~~java\n" + code + "\n~~~~")),
+                question.map(Question::followUps).orElse(List.of()),
+                question.map(Question::touches).orElse(List.of()),
+                question.filter(asked -> Discipline.of(asked.round()) == Discipline.BEHAVIORAL)
+                        .map(asked -> StoriesAtHand.of(asked, visit.journal())),
+                visit.rating().view(exercise, visit::next));
         Guard.allowRecording(context);
         house.show(context, "questions/exercise", exercise.name(), Chrome.Section.PRACTICE, view);
     }

@@ -25,26 +25,21 @@ public final class InterviewQuestions implements Feature {
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     /// Behavioral questions come first, because every company asks them.
-    private static final Listing LISTING =
-            Listing.QUESTIONS
-                    .inChapters(
-                            question -> question.rounds().getFirst().label(),
-                            Stream.concat(
-                                            Stream.of(RoundType.BEHAVIORAL),
-                                            Stream.of(RoundType.values()))
-                                    .map(RoundType::label)
-                                    .toList())
-                    .linking(new Tab("Your stories", "/stories"));
+    private static final Listing LISTING = Listing.QUESTIONS
+            .inChapters(
+                    question -> question.rounds().getFirst().label(),
+                    Stream.concat(Stream.of(RoundType.BEHAVIORAL), Stream.of(RoundType.values()))
+                            .map(RoundType::label)
+                            .toList())
+            .linking(new Tab("Your stories", "/stories"));
 
     @Override
     public Shelf shelf(Content content, Journal journal) {
         Questions all = content.interview().questions();
-        List<Exercise> questions =
-                all.questions().values().stream()
-                        .map(question -> exercise(question, all.theme(question)))
-                        .toList();
-        return new Shelf(ExerciseId.QUESTION, "Interview questions", () -> questions)
-                .listed(LISTING);
+        List<Exercise> questions = all.questions().values().stream()
+                .map(question -> exercise(question, all.theme(question)))
+                .toList();
+        return new Shelf(ExerciseId.QUESTION, "Interview questions", () -> questions).listed(LISTING);
     }
 
     @Override

@@ -64,8 +64,7 @@ public record DebriefView(
     ///
     /// @param vote empty if there's not enough to tell
     public static String result(int points, Optional<Grade> vote) {
-        return vote.map(it -> points + " of " + Score.MOST + ": " + it.label())
-                .orElse("Not enough to tell");
+        return vote.map(it -> points + " of " + Score.MOST + ": " + it.label()).orElse("Not enough to tell");
     }
 
     public static String guess(Optional<Grade> guess) {
@@ -75,6 +74,9 @@ public record DebriefView(
 
     /// Whether the headline needs smaller type to fit on three lines.
     public boolean wordy() {
-        return headline.stream().mapToInt(line -> Math.ceilDiv(line.length(), 26)).sum() > 3;
+        return headline.stream()
+                        .mapToInt(line -> Math.ceilDiv(line.length(), 26))
+                        .sum()
+                > 3;
     }
 }

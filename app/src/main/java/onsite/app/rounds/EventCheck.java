@@ -15,26 +15,26 @@ public final class EventCheck {
     public static Optional<String> complaint(Event event) {
         return switch (event.kind()) {
             case ROUND ->
-                    RoundPlan.read(event.body()).isPresent()
-                            ? first(event)
-                            : Optional.of(
-                                    "the 'body' doesn't describe a round with a type, a 'number' from 1 to "
-                                            + RoundPlan.NUMBER_MAX
-                                            + " and up to "
-                                            + RoundPlan.MINUTES_MAX
-                                            + " 'minutes'");
+                RoundPlan.read(event.body()).isPresent()
+                        ? first(event)
+                        : Optional.of("the 'body' doesn't describe a round with a type, a 'number' from 1 to "
+                                + RoundPlan.NUMBER_MAX
+                                + " and up to "
+                                + RoundPlan.MINUTES_MAX
+                                + " 'minutes'");
             case LOOP ->
-                    LoopState.of(List.of(event)).isPresent()
-                            ? first(event)
-                            : Optional.of("the 'body' doesn't describe a loop of rounds");
+                LoopState.of(List.of(event)).isPresent()
+                        ? first(event)
+                        : Optional.of("the 'body' doesn't describe a loop of rounds");
             case LINK ->
-                    SessionId.of(event.body().path("loop").asText()).isPresent()
-                            ? first(event)
-                            : Optional.of("'loop' must name a loop");
+                SessionId.of(event.body().path("loop").asText()).isPresent()
+                        ? first(event)
+                        : Optional.of("'loop' must name a loop");
             default ->
-                    event.seq() > 0
-                            ? Optional.empty()
-                            : Optional.of("a session can't begin with '" + event.kind().id() + "'");
+                event.seq() > 0
+                        ? Optional.empty()
+                        : Optional.of(
+                                "a session can't begin with '" + event.kind().id() + "'");
         };
     }
 

@@ -17,13 +17,11 @@ final class HelpTaken {
     private HelpTaken() {}
 
     /// A sentence for the debrief. Empty if the candidate found the bug themselves.
-    static Optional<String> tooMuch(
-            Journal journal, ExerciseId exercise, Instant from, Instant until) {
-        List<InterviewLog.Step> steps =
-                journal.interviews().steps(InterviewLog.name(exercise)).stream()
-                        .filter(step -> step.at().isAfter(from) && !step.at().isAfter(until))
-                        .map(Entry::body)
-                        .toList();
+    static Optional<String> tooMuch(Journal journal, ExerciseId exercise, Instant from, Instant until) {
+        List<InterviewLog.Step> steps = journal.interviews().steps(InterviewLog.name(exercise)).stream()
+                .filter(step -> step.at().isAfter(from) && !step.at().isAfter(until))
+                .map(Entry::body)
+                .toList();
         if (steps.stream().anyMatch(step -> step.kind() == Help.EDITORIAL)) {
             return Optional.of("You read the solution first.");
         }

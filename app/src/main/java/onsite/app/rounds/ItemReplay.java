@@ -78,43 +78,36 @@ final class ItemReplay {
         int seq = event.seq();
         clock.put(
                 seq,
-                Duration.ofMillis(millisByStage.values().stream().mapToLong(each -> each).sum()));
+                Duration.ofMillis(
+                        millisByStage.values().stream().mapToLong(each -> each).sum()));
         switch (event.kind()) {
             case STAGE -> stage(body.path("stage").asInt(-1), seq);
             case ASKED -> ask(seq, body);
             case SAID -> said.add(new RoundItem.Said(seq, text(body)));
             case HINT ->
-                    whole(body, "hint")
-                            .filter(i -> hints.stream().noneMatch(h -> h.index() == i))
-                            .map(i -> new Hint(seq, i, body.path("given").asBoolean()))
-                            .ifPresent(hints::add);
+                whole(body, "hint")
+                        .filter(i -> hints.stream().noneMatch(h -> h.index() == i))
+                        .map(i -> new Hint(seq, i, body.path("given").asBoolean()))
+                        .ifPresent(hints::add);
             case APPROACH ->
-                    approaches.add(
-                            new Approach(
-                                    seq,
-                                    text(body),
-                                    costs(body),
-                                    body.path("offTopic").asBoolean()));
+                approaches.add(new Approach(
+                        seq, text(body), costs(body), body.path("offTopic").asBoolean()));
             case COMPLEXITY -> {
                 complexity = costs(body);
                 complexitySeq = seq;
             }
             case TEST ->
-                    tests.add(
-                            new OwnTest(
-                                    seq,
-                                    body.path("input").asText(),
-                                    body.path("expected").asText()));
+                tests.add(new OwnTest(
+                        seq, body.path("input").asText(), body.path("expected").asText()));
             case RUN -> sent(seq, body).ifPresent(runs::add);
             case SUBMITTED -> sent(seq, body).ifPresent(submissions::add);
             case NOTES -> notes = text(body);
             case OPENED -> room = address(body);
             case SCORED ->
-                    result =
-                            new RoundItem.Result(
-                                    body.path("points").asInt(),
-                                    Grade.of(body.path("vote").asText()),
-                                    body.path("headline").asText());
+                result = new RoundItem.Result(
+                        body.path("points").asInt(),
+                        Grade.of(body.path("vote").asText()),
+                        body.path("headline").asText());
             case ROUND, LOOP, LINK, BEGUN, ITEM, PAUSED, RESUMED, ENDED, PREDICTED, GRADED -> {
                 // not of a single exercise
             }
@@ -133,13 +126,7 @@ final class ItemReplay {
                     // The candidate only says what an earlier question means.
                     asked.set(
                             asked.indexOf(unclear),
-                            new Asked(
-                                    seq,
-                                    now.index(),
-                                    unclear.text(),
-                                    List.of(),
-                                    unclear.seq(),
-                                    intent));
+                            new Asked(seq, now.index(), unclear.text(), List.of(), unclear.seq(), intent));
                     return;
                 }
             }

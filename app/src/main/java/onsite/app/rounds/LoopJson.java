@@ -26,12 +26,11 @@ public final class LoopJson {
     private LoopJson() {}
 
     public static ObjectNode write(MockLoop loop) {
-        ObjectNode json =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("company", loop.company().text())
-                        .put("level", loop.level().id())
-                        .put("seed", loop.seed());
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("company", loop.company().text())
+                .put("level", loop.level().id())
+                .put("seed", loop.seed());
         ArrayNode rounds = json.putArray("rounds");
         loop.rounds().forEach(round -> write(round, rounds.addObject()));
         return json;
@@ -72,12 +71,11 @@ public final class LoopJson {
             for (JsonNode round : json.path("rounds")) {
                 rounds.add(readRound(rounds.size() + 1, round));
             }
-            return Optional.of(
-                    new MockLoop(
-                            new Slug(json.path("company").asText()),
-                            Level.of(json.path("level").asText()).orElseThrow(),
-                            json.path("seed").asLong(),
-                            rounds));
+            return Optional.of(new MockLoop(
+                    new Slug(json.path("company").asText()),
+                    Level.of(json.path("level").asText()).orElseThrow(),
+                    json.path("seed").asLong(),
+                    rounds));
         } catch (IllegalArgumentException | NoSuchElementException e) {
             return Optional.empty();
         }
@@ -88,29 +86,27 @@ public final class LoopJson {
         json.path("also").forEach(id -> also.add(type(id)));
         Set<Difficulty> difficulties = EnumSet.noneOf(Difficulty.class);
         json.path("difficulties").forEach(id -> difficulties.add(difficulty(id)));
-        var round =
-                new Round(
-                        Phase.of(json.path("phase").asText()).orElseThrow(),
-                        type(json.path("type")),
-                        RoundPlan.name(json),
-                        also,
-                        json.path("minutes").asInt(),
-                        json.path("questions").asInt(),
-                        difficulties,
-                        Optional.ofNullable(json.get("onlyFor")).map(JsonNode::asText),
-                        json.path("veto").asBoolean(),
-                        texts(json.path("lookedFor")));
+        var round = new Round(
+                Phase.of(json.path("phase").asText()).orElseThrow(),
+                type(json.path("type")),
+                RoundPlan.name(json),
+                also,
+                json.path("minutes").asInt(),
+                json.path("questions").asInt(),
+                difficulties,
+                Optional.ofNullable(json.get("onlyFor")).map(JsonNode::asText),
+                json.path("veto").asBoolean(),
+                texts(json.path("lookedFor")));
         List<RoundExercise> exercises = new ArrayList<>();
         for (JsonNode exercise : json.path("exercises")) {
-            exercises.add(
-                    new RoundExercise(
-                            type(exercise.path("type")),
-                            RoundPlan.exercise(
-                                            type(exercise.path("type")),
-                                            exercise.path("exercise").asText())
-                                    .orElseThrow(),
-                            difficulty(exercise.path("difficulty")),
-                            Duration.ofMinutes(exercise.path("minutes").asInt())));
+            exercises.add(new RoundExercise(
+                    type(exercise.path("type")),
+                    RoundPlan.exercise(
+                                    type(exercise.path("type")),
+                                    exercise.path("exercise").asText())
+                            .orElseThrow(),
+                    difficulty(exercise.path("difficulty")),
+                    Duration.ofMinutes(exercise.path("minutes").asInt())));
         }
         return new LoopRound(number, round, exercises, texts(json.path("gaps")));
     }

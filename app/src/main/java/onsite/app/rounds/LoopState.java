@@ -47,27 +47,26 @@ public record LoopState(
         List<SessionId> replaced = new ArrayList<>();
         for (Event event : events) {
             int number = event.body().path("number").asInt();
-            if (event.kind() == Kind.BEGUN && number >= 1 && number <= loop.get().rounds().size()) {
+            if (event.kind() == Kind.BEGUN
+                    && number >= 1
+                    && number <= loop.get().rounds().size()) {
                 boolean again = event.body().path("again").asBoolean();
-                SessionId.of(event.body().path("session").asText())
-                        .ifPresent(id -> {
-                            if (again) {
-                                Optional.ofNullable(rounds.put(number, id))
-                                        .ifPresent(replaced::add);
-                            } else { // if two start at the same time, the first one counts
-                                rounds.putIfAbsent(number, id);
-                            }
-                        });
+                SessionId.of(event.body().path("session").asText()).ifPresent(id -> {
+                    if (again) {
+                        Optional.ofNullable(rounds.put(number, id)).ifPresent(replaced::add);
+                    } else { // if two start at the same time, the first one counts
+                        rounds.putIfAbsent(number, id);
+                    }
+                });
             }
         }
-        return Optional.of(
-                new LoopState(
-                        first.session(),
-                        loop.get(),
-                        first.body().path("name").asText(),
-                        link.get(),
-                        rounds,
-                        replaced,
-                        first.at()));
+        return Optional.of(new LoopState(
+                first.session(),
+                loop.get(),
+                first.body().path("name").asText(),
+                link.get(),
+                rounds,
+                replaced,
+                first.at()));
     }
 }

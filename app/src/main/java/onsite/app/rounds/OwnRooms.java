@@ -22,11 +22,7 @@ public final class OwnRooms {
 
     /// @param begin starts a round
     /// @param changed tells whoever is watching a round
-    public OwnRooms(
-            SessionLog log,
-            Clock clock,
-            Function<RoundPlan, SessionId> begin,
-            Consumer<RoundState> changed) {
+    public OwnRooms(SessionLog log, Clock clock, Function<RoundPlan, SessionId> begin, Consumer<RoundState> changed) {
         this.log = log;
         this.clock = clock;
         this.begin = begin;
@@ -41,8 +37,7 @@ public final class OwnRooms {
     public SessionId enter(String round, RoundPlan.Item exercise, String address) {
         Optional<RoundState> sender =
                 find(round).filter(state -> waiting(state, exercise.exercise()).isPresent());
-        RoundPlan alone =
-                RoundPlan.single(exercise.type(), exercise.exercise(), exercise.minutes());
+        RoundPlan alone = RoundPlan.single(exercise.type(), exercise.exercise(), exercise.minutes());
         SessionId id = sender.map(RoundState::id).orElseGet(() -> begin.apply(alone));
         int item = sender.flatMap(state -> waiting(state, exercise.exercise())).orElse(0);
         log.append(id, Kind.OPENED, body(item).put("address", address), clock.instant());
@@ -62,25 +57,19 @@ public final class OwnRooms {
     /// Does nothing if the round doesn't exist or already has this result.
     public void leave(String round, String address, RoundItem.Result result) {
         find(round)
-                .ifPresent(state ->
-                        state.items().stream()
-                                .filter(item -> item.room().equals(address))
-                                .filter(item -> item.result().isEmpty())
-                                .findFirst()
-                                .ifPresent(item -> leave(state, item.index(), result)));
+                .ifPresent(state -> state.items().stream()
+                        .filter(item -> item.room().equals(address))
+                        .filter(item -> item.result().isEmpty())
+                        .findFirst()
+                        .ifPresent(item -> leave(state, item.index(), result)));
     }
 
     private void leave(RoundState round, int item, RoundItem.Result result) {
-        ObjectNode body =
-                body(item).put("points", result.points()).put("headline", result.headline());
+        ObjectNode body = body(item).put("points", result.points()).put("headline", result.headline());
         result.vote().ifPresent(vote -> body.put("vote", vote.id()));
         log.append(round.id(), Kind.SCORED, body, clock.instant());
         boolean last = item + 1 == round.items().size();
-        log.append(
-                round.id(),
-                last ? Kind.ENDED : Kind.ITEM,
-                body(last ? item : item + 1),
-                clock.instant());
+        log.append(round.id(), last ? Kind.ENDED : Kind.ITEM, body(last ? item : item + 1), clock.instant());
         changed.accept(round);
     }
 
@@ -90,11 +79,7 @@ public final class OwnRooms {
         find(round)
                 .filter(state -> state.ended() && state.items().size() == 1 && !state.isRevealed())
                 .ifPresent(state -> {
-                    log.append(
-                            state.id(),
-                            Kind.PREDICTED,
-                            body(0).put("guess", guess.id()),
-                            clock.instant());
+                    log.append(state.id(), Kind.PREDICTED, body(0).put("guess", guess.id()), clock.instant());
                     changed.accept(state);
                 });
     }
@@ -102,10 +87,9 @@ public final class OwnRooms {
     /// Where the debrief's button leads while the candidate is in the middle of a round or a loop.
     public Optional<String> onward(String round) {
         return find(round)
-                .flatMap(state ->
-                        state.ended()
-                                ? state.plan().loop().map(loop -> "/mocks/" + loop)
-                                : Optional.of(state.address()));
+                .flatMap(state -> state.ended()
+                        ? state.plan().loop().map(loop -> "/mocks/" + loop)
+                        : Optional.of(state.address()));
     }
 
     /// Whether the round has another question after this interview, so that the room can say so.

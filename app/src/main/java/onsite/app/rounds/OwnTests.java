@@ -21,25 +21,20 @@ import onsite.exercise.Verdict;
 
 /// Checks the answers that a candidate expects from their own tests against those of the reference
 /// solution, which every run of the tests records.
-public record OwnTests(
-        Problem problem, RoundItem item, Function<SubmissionId, Optional<Judgement>> judged) {
-    private static final Pattern VALUE =
-            Pattern.compile("-?\\d+(?:\\.\\d+)?|[\\p{L}\\p{N}]+|[^\\s\\[\\],;\"']");
+public record OwnTests(Problem problem, RoundItem item, Function<SubmissionId, Optional<Judgement>> judged) {
+    private static final Pattern VALUE = Pattern.compile("-?\\d+(?:\\.\\d+)?|[\\p{L}\\p{N}]+|[^\\s\\[\\],;\"']");
     private static final MathContext ROUGHLY = new MathContext(3);
 
     /// The best of the tests before the first submission. A run shows the right answer, so only the
     /// first test with each input counts.
     Tested beforeSubmitting() {
-        int submitted =
-                item.submissions().isEmpty()
-                        ? Integer.MAX_VALUE
-                        : item.submissions().getFirst().seq();
+        int submitted = item.submissions().isEmpty()
+                ? Integer.MAX_VALUE
+                : item.submissions().getFirst().seq();
         return item.tests().stream()
                 .filter(test -> test.seq() < submitted)
-                .filter(test ->
-                        item.tests().stream()
-                                .noneMatch(t ->
-                                        t.seq() < test.seq() && t.input().equals(test.input())))
+                .filter(test -> item.tests().stream()
+                        .noneMatch(t -> t.seq() < test.seq() && t.input().equals(test.input())))
                 .map(test -> of(test, submitted))
                 .max(Tested::compareTo)
                 .orElse(Tested.NONE);
@@ -50,21 +45,19 @@ public record OwnTests(
         if (problem.examples().stream().anyMatch(each -> each.input().equals(test.input()))) {
             return Tested.EXAMPLE;
         }
-        List<CaseResult> results =
-                item.runs().stream()
-                        .filter(run -> run.seq() <= until)
-                        .flatMap(run -> judged.apply(run.id()).stream())
-                        .flatMap(judgement -> judgement.cases().stream())
-                        .filter(each -> each.input().filter(test.input()::equals).isPresent())
-                        .filter(each -> each.expected().isPresent())
-                        .toList();
+        List<CaseResult> results = item.runs().stream()
+                .filter(run -> run.seq() <= until)
+                .flatMap(run -> judged.apply(run.id()).stream())
+                .flatMap(judgement -> judgement.cases().stream())
+                .filter(each -> each.input().filter(test.input()::equals).isPresent())
+                .filter(each -> each.expected().isPresent())
+                .toList();
         if (results.isEmpty()) {
             return Tested.NOT_RUN;
         }
-        boolean right =
-                results.stream()
-                        .flatMap(this::rightAnswers)
-                        .anyMatch(answer -> values(answer).equals(values(test.expected())));
+        boolean right = results.stream()
+                .flatMap(this::rightAnswers)
+                .anyMatch(answer -> values(answer).equals(values(test.expected())));
         return right ? Tested.RIGHT : Tested.WRONG;
     }
 
@@ -73,27 +66,23 @@ public record OwnTests(
         return Stream.concat(
                         result.expected().stream(),
                         result.actual().filter(_ -> result.verdict() == Verdict.ACCEPTED).stream())
-                .flatMap(answer ->
-                        Stream.of(
-                                answer,
-                                Notation.showAnswer(
-                                        problem.signature(), result.input().orElse(""), answer)));
+                .flatMap(answer -> Stream.of(
+                        answer,
+                        Notation.showAnswer(problem.signature(), result.input().orElse(""), answer)));
     }
 
     /// What an answer says, whatever its brackets, quotes and spaces.
     private List<String> values(String answer) {
-        Stream<String> values =
-                VALUE.matcher(answer.toLowerCase(Locale.ROOT))
-                        .results()
-                        .map(MatchResult::group)
-                        .filter(value -> !value.equals("null") && !value.equals("none"))
-                        .map(value -> value.matches("-?\\d+\\.\\d+") ? rounded(value) : value);
+        Stream<String> values = VALUE.matcher(answer.toLowerCase(Locale.ROOT))
+                .results()
+                .map(MatchResult::group)
+                .filter(value -> !value.equals("null") && !value.equals("none"))
+                .map(value -> value.matches("-?\\d+\\.\\d+") ? rounded(value) : value);
         return (problem.checker() instanceof Checker.Unordered ? values.sorted() : values).toList();
     }
 
     private static String rounded(String decimal) {
         BigDecimal number = new BigDecimal(decimal).stripTrailingZeros();
-        return (number.scale() > 0 ? number.round(ROUGHLY).stripTrailingZeros() : number)
-                .toPlainString();
+        return (number.scale() > 0 ? number.round(ROUGHLY).stripTrailingZeros() : number).toPlainString();
     }
 }

@@ -17,11 +17,10 @@ public final class PastRounds {
     public synchronized List<RoundState> all() {
         long newest = log.newest();
         if (newest != seen) {
-            rounds =
-                    log.rounds().stream()
-                            .flatMap(events -> RoundState.of(events).stream())
-                            .filter(RoundState::ended)
-                            .toList();
+            rounds = log.rounds().stream()
+                    .flatMap(events -> RoundState.of(events).stream())
+                    .filter(RoundState::ended)
+                    .toList();
             seen = newest;
         }
         return rounds;

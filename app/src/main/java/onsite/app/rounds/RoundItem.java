@@ -60,12 +60,7 @@ public record RoundItem(
     /// @param maybe questions that the candidate may mean
     /// @param firstSeq the event that asked it first, before the candidate said what it means
     public record Asked(
-            int seq,
-            Optional<Integer> index,
-            String text,
-            List<Integer> maybe,
-            int firstSeq,
-            Intent intent) {
+            int seq, Optional<Integer> index, String text, List<Integer> maybe, int firstSeq, Intent intent) {
         public Asked {
             maybe = List.copyOf(maybe);
         }
@@ -116,7 +111,8 @@ public record RoundItem(
 
     /// Whether the question with this place has been asked, in whatever words.
     public boolean hasAsked(int clarification) {
-        return asked.stream().anyMatch(a -> a.index().filter(i -> i == clarification).isPresent());
+        return asked.stream()
+                .anyMatch(a -> a.index().filter(i -> i == clarification).isPresent());
     }
 
     public boolean hasHint(int hint) {
@@ -125,25 +121,24 @@ public record RoundItem(
 
     /// The latest approach that isn't blank. Nobody can run code without one.
     public Optional<Approach> approach() {
-        return approaches.reversed().stream().filter(each -> !each.text().isBlank()).findFirst();
+        return approaches.reversed().stream()
+                .filter(each -> !each.text().isBlank())
+                .findFirst();
     }
 
     /// Whether the interviewer can follow an approach. For a bug, any sentence explains it. Nobody
     /// has to name their technique again when they answer a question about it.
     public boolean isClear(Approach approach) {
         var words = new ApproachWords(approach.text());
-        boolean goesOn =
-                !words.isList()
-                        && (words.isSentence() || words.time().isPresent())
-                        && approaches.stream()
-                                .anyMatch(each -> each.seq() < approach.seq() && standsAlone(each));
+        boolean goesOn = !words.isList()
+                && (words.isSentence() || words.time().isPresent())
+                && approaches.stream().anyMatch(each -> each.seq() < approach.seq() && standsAlone(each));
         return standsAlone(approach) || (goesOn && !approach.offTopic());
     }
 
     private boolean standsAlone(Approach approach) {
         var words = new ApproachWords(approach.text());
-        return !approach.offTopic()
-                && (words.isClear() || (plan.type() == RoundType.DEBUGGING && words.isSentence()));
+        return !approach.offTopic() && (words.isClear() || (plan.type() == RoundType.DEBUGGING && words.isSentence()));
     }
 
     /// Whether the interviewer could follow any of the approaches.
@@ -154,18 +149,16 @@ public record RoundItem(
     /// The best question before the first clear approach, and before code. It's enough if the
     /// interviewer could guess what it means.
     Questioned askedFirst() {
-        int begun =
-                Stream.concat(
-                                approaches.stream().filter(this::isClear).map(Approach::seq),
-                                submissions.stream().map(Sent::seq))
-                        .min(Integer::compare)
-                        .orElse(Integer.MAX_VALUE);
+        int begun = Stream.concat(
+                        approaches.stream().filter(this::isClear).map(Approach::seq),
+                        submissions.stream().map(Sent::seq))
+                .min(Integer::compare)
+                .orElse(Integer.MAX_VALUE);
         return asked.stream()
                 .filter(each -> each.intent() == Intent.QUESTION && each.firstSeq() < begun)
-                .map(each ->
-                        each.index().isEmpty() && each.maybe().isEmpty()
-                                ? Questioned.NOT_UNDERSTOOD
-                                : Questioned.UNDERSTOOD)
+                .map(each -> each.index().isEmpty() && each.maybe().isEmpty()
+                        ? Questioned.NOT_UNDERSTOOD
+                        : Questioned.UNDERSTOOD)
                 .max(Questioned::compareTo)
                 .orElse(Questioned.NONE);
     }
@@ -173,7 +166,8 @@ public record RoundItem(
     /// What was stated last.
     public Optional<Costs> stated() {
         return complexity
-                .filter(_ -> approach().filter(each -> each.seq() > complexitySeq).isEmpty())
+                .filter(_ ->
+                        approach().filter(each -> each.seq() > complexitySeq).isEmpty())
                 .or(() -> approach().map(Approach::costs));
     }
 

@@ -80,18 +80,18 @@ public record RoundPlan(
                 round.round().name(),
                 round.round().minutes(),
                 round.exercises().stream()
-                        .map(e -> new Item(e.type(), e.exercise(), (int) e.share().toMinutes()))
+                        .map(e ->
+                                new Item(e.type(), e.exercise(), (int) e.share().toMinutes()))
                         .toList(),
                 OptionalDouble.empty());
     }
 
     /// Whether most of its time goes to questions that Onsite can't grade.
     public boolean isMostlyTalk() {
-        int talk =
-                items.stream()
-                        .filter(item -> item.exercise().is(ExerciseId.QUESTION))
-                        .mapToInt(Item::minutes)
-                        .sum();
+        int talk = items.stream()
+                .filter(item -> item.exercise().is(ExerciseId.QUESTION))
+                .mapToInt(Item::minutes)
+                .sum();
         return 2 * talk > items.stream().mapToInt(Item::minutes).sum();
     }
 
@@ -144,14 +144,9 @@ public record RoundPlan(
         List<Item> items = new ArrayList<>();
         for (JsonNode item : json.path("items")) {
             RoundType.of(item.path("type").asText())
-                    .ifPresent(type ->
-                            exercise(type, item.path("exercise").asText())
-                                    .ifPresent(id ->
-                                            items.add(
-                                                    new Item(
-                                                            type,
-                                                            id,
-                                                            item.path("minutes").asInt()))));
+                    .ifPresent(type -> exercise(type, item.path("exercise").asText())
+                            .ifPresent(id -> items.add(
+                                    new Item(type, id, item.path("minutes").asInt()))));
         }
         int number = json.path("number").asInt(1);
         int minutes = json.path("minutes").asInt();
@@ -159,15 +154,14 @@ public record RoundPlan(
             return Optional.empty();
         }
         return RoundType.of(json.path("type").asText())
-                .map(type ->
-                        new RoundPlan(
-                                SessionId.of(json.path("loop").asText()),
-                                number,
-                                type,
-                                name(json),
-                                minutes,
-                                items,
-                                foreseen(json.path("foreseen")),
-                                json.path("shared").asBoolean()));
+                .map(type -> new RoundPlan(
+                        SessionId.of(json.path("loop").asText()),
+                        number,
+                        type,
+                        name(json),
+                        minutes,
+                        items,
+                        foreseen(json.path("foreseen")),
+                        json.path("shared").asBoolean()));
     }
 }

@@ -42,12 +42,11 @@ final class RoundReplay {
         if (events.isEmpty() || events.getFirst().kind() != Kind.ROUND) {
             return Optional.empty();
         }
-        return RoundPlan.read(events.getFirst().body())
-                .map(plan -> {
-                    var replay = new RoundReplay(plan, events.getFirst());
-                    events.stream().skip(1).forEach(replay::take);
-                    return replay.state();
-                });
+        return RoundPlan.read(events.getFirst().body()).map(plan -> {
+            var replay = new RoundReplay(plan, events.getFirst());
+            events.stream().skip(1).forEach(replay::take);
+            return replay.state();
+        });
     }
 
     private RoundState state() {
@@ -78,7 +77,8 @@ final class RoundReplay {
             }
             case GRADED -> grade(event.body());
             default -> {
-                if (event.kind() == Kind.RESUMED && !state().undoEndWithin(event.at()).isZero()) {
+                if (event.kind() == Kind.RESUMED
+                        && !state().undoEndWithin(event.at()).isZero()) {
                     endedAt = null;
                 }
                 if (endedAt == null) {
@@ -91,10 +91,9 @@ final class RoundReplay {
     /// A guess is one grade, or one for each criterion.
     private static Optional<Grade> guess(JsonNode body) {
         return Grade.of(body.path("guess").asText())
-                .or(() ->
-                        Optional.of(grades(body).values())
-                                .filter(grades -> !grades.isEmpty())
-                                .map(RoundVote::of));
+                .or(() -> Optional.of(grades(body).values())
+                        .filter(grades -> !grades.isEmpty())
+                        .map(RoundVote::of));
     }
 
     private void grade(JsonNode body) {
@@ -161,8 +160,7 @@ final class RoundReplay {
         body.path("grades")
                 .properties()
                 .forEach(field ->
-                        Grade.of(field.getValue().asText())
-                                .ifPresent(grade -> grades.put(field.getKey(), grade)));
+                        Grade.of(field.getValue().asText()).ifPresent(grade -> grades.put(field.getKey(), grade)));
         return grades;
     }
 }

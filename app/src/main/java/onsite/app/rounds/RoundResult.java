@@ -33,11 +33,10 @@ public record RoundResult(
         if (scores.stream().allMatch(score -> score.vote().isEmpty())) {
             return Optional.empty();
         }
-        Grade worst =
-                scores.stream()
-                        .map(score -> score.vote().orElse(Grade.NO))
-                        .min(Grade::compareTo)
-                        .orElseThrow();
+        Grade worst = scores.stream()
+                .map(score -> score.vote().orElse(Grade.NO))
+                .min(Grade::compareTo)
+                .orElseThrow();
         boolean byPoints = scores.size() > 1 && points.isPresent() && worst != Grade.STRONG_YES;
         return Optional.of(byPoints ? Score.vote(points.getAsInt(), false) : worst);
     }

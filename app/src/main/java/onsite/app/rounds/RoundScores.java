@@ -63,11 +63,7 @@ public final class RoundScores {
     private record Kept(RoundState round, RoundResult result) {}
 
     /// @param parts the ids under which people submit code for an exercise
-    public RoundScores(
-            Journal journal,
-            Catalog catalog,
-            Function<ExerciseId, List<ExerciseId>> parts,
-            Clock clock) {
+    public RoundScores(Journal journal, Catalog catalog, Function<ExerciseId, List<ExerciseId>> parts, Clock clock) {
         this.journal = journal;
         this.catalog = catalog;
         this.parts = parts;
@@ -117,9 +113,7 @@ public final class RoundScores {
                         : OptionalInt.empty();
         Optional<Grade> vote = RoundResult.vote(all, points);
         boolean solved =
-                round.items().stream()
-                        .flatMap(i -> attempts(i).stream())
-                        .anyMatch(Attempt::accepted);
+                round.items().stream().flatMap(i -> attempts(i).stream()).anyMatch(Attempt::accepted);
         String why = vote.isEmpty() && early && !solved ? TOO_EARLY : "";
         return new RoundResult(scores, points, vote, vote.isPresent(), settled, why);
     }
@@ -130,47 +124,37 @@ public final class RoundScores {
         boolean coding =
                 round.items().stream().anyMatch(it -> it.plan().exercise().is(ExerciseId.PROBLEM));
         boolean solved =
-                round.items().stream()
-                        .flatMap(item -> attempts(item).stream())
-                        .anyMatch(Attempt::accepted);
+                round.items().stream().flatMap(item -> attempts(item).stream()).anyMatch(Attempt::accepted);
         RoundResult result = talked(round, Map.of(), early && !solved, settled);
-        String why =
-                round.interviewer().isEmpty()
-                        ? "Your interviewer hasn't graded this round."
-                        : coding && !solved && result.vote().filter(Grade::isForHiring).isPresent()
-                                ? "A yes only counts with code that passed all tests."
-                                : "";
+        String why = round.interviewer().isEmpty()
+                ? "Your interviewer hasn't graded this round."
+                : coding && !solved && result.vote().filter(Grade::isForHiring).isPresent()
+                        ? "A yes only counts with code that passed all tests."
+                        : "";
         return why.isEmpty()
                 ? result
-                : new RoundResult(
-                        Map.of(), OptionalInt.empty(), Optional.empty(), false, settled, why);
+                : new RoundResult(Map.of(), OptionalInt.empty(), Optional.empty(), false, settled, why);
     }
 
     /// Only a friend can vote on a discussion round, even if it has some code.
-    private static RoundResult talked(
-            RoundState round, Map<Integer, Score> scores, boolean early, boolean settled) {
+    private static RoundResult talked(RoundState round, Map<Integer, Score> scores, boolean early, boolean settled) {
         boolean graded = !round.interviewer().isEmpty();
-        Optional<Grade> vote =
-                Optional.of(round.interviewer().values())
-                        .filter(_ -> graded && !early)
-                        .map(RoundVote::of);
-        boolean held =
-                round.items().stream().anyMatch(item -> !item.notes().isBlank())
-                        || scores.values().stream().anyMatch(score -> score.vote().isPresent());
-        String ungraded =
-                "This round is mostly discussion, so it has no vote unless a friend grades it."
-                        + (early ? " You also have to use at least a third of the time." : "");
+        Optional<Grade> vote = Optional.of(round.interviewer().values())
+                .filter(_ -> graded && !early)
+                .map(RoundVote::of);
+        boolean held = round.items().stream().anyMatch(item -> !item.notes().isBlank())
+                || scores.values().stream().anyMatch(score -> score.vote().isPresent());
+        String ungraded = "This round is mostly discussion, so it has no vote unless a friend grades it."
+                + (early ? " You also have to use at least a third of the time." : "");
         String late = "The grades don't count, because the round ended in its first third.";
         String why = vote.isPresent() ? "" : graded ? late : held ? ungraded : "";
-        return new RoundResult(
-                scores, OptionalInt.empty(), vote, graded ? !early : held, settled, why);
+        return new RoundResult(scores, OptionalInt.empty(), vote, graded ? !early : held, settled, why);
     }
 
     private Optional<Score> score(RoundState round, RoundItem item, boolean early) {
         ExerciseId id = item.plan().exercise();
         if (id.is(ExerciseId.PROBLEM)) {
-            return catalog.problem(id.slug())
-                    .map(problem -> CodingScore.of(evidence(round, item, problem, early)));
+            return catalog.problem(id.slug()).map(problem -> CodingScore.of(evidence(round, item, problem, early)));
         }
         return item.result().map(RoundScores::reported).or(() -> judged(round, id, early));
     }
@@ -182,67 +166,52 @@ public final class RoundScores {
 
     /// Katas and object designs have their own pages and no points: the judge's verdict decides.
     private Optional<Score> judged(RoundState round, ExerciseId exercise, boolean early) {
-        List<StoredSubmission> all =
-                during(round, exercise)
-                        .filter(each ->
-                                each.judgement().filter(not(MachineTrouble::prevented)).isPresent())
-                        .toList();
+        List<StoredSubmission> all = during(round, exercise)
+                .filter(each ->
+                        each.judgement().filter(not(MachineTrouble::prevented)).isPresent())
+                .toList();
         if (all.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Duration> took =
-                all.stream()
-                        .filter(each -> each.submission().exercise().equals(exercise))
-                        .filter(each ->
-                                each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
-                        .findFirst()
-                        .map(first -> usedUntil(round, first.at()));
+        Optional<Duration> took = all.stream()
+                .filter(each -> each.submission().exercise().equals(exercise))
+                .filter(each -> each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
+                .findFirst()
+                .map(first -> usedUntil(round, first.at()));
         boolean solved = took.isPresent();
         boolean late = solved && took.get().toMinutes() > round.plan().minutes() * 3L / 2;
-        Optional<String> helped =
-                all.stream()
-                        .filter(each ->
-                                exercise.is(Squash.KIND)
-                                        && each.judgement().orElseThrow().verdict()
-                                                == Verdict.ACCEPTED)
-                        .findFirst()
-                        .flatMap(first ->
-                                HelpTaken.tooMuch(
-                                        journal,
-                                        exercise,
-                                        round.startedAt().minus(FRESH),
-                                        first.at()));
+        Optional<String> helped = all.stream()
+                .filter(each -> exercise.is(Squash.KIND)
+                        && each.judgement().orElseThrow().verdict() == Verdict.ACCEPTED)
+                .findFirst()
+                .flatMap(first ->
+                        HelpTaken.tooMuch(journal, exercise, round.startedAt().minus(FRESH), first.at()));
         Judgement last = all.getLast().judgement().orElseThrow();
-        boolean failed =
-                all.stream()
-                        .map(each -> each.judgement().orElseThrow().verdict())
-                        .anyMatch(verdict ->
-                                verdict != Verdict.ACCEPTED
-                                        && verdict != Verdict.COMPILE_ERROR
-                                        && verdict != Verdict.JUDGE_ERROR);
-        String said =
-                solved
-                        ? "Accepted. It passed every test."
-                        : last.verdict() == Verdict.ACCEPTED
-                                ? "You didn't get through the last stage."
-                                : "Your last submission: " + last.label() + ".";
-        return Optional.of(
-                new Score(
-                        List.of(new Mark("Solution", 0, 0, Duration.ZERO, said, "", "")),
-                        Optional.of(solved && !late && helped.isEmpty() ? Grade.YES : Grade.NO)
-                                .filter(_ -> solved || failed || !early),
-                        late || helped.isPresent()
-                                ? List.of("Your code is right.", helped.orElse("It took too long."))
-                                : List.of(solved ? "Your code is right." : "Your code isn't done."),
-                        Optional.empty()));
+        boolean failed = all.stream()
+                .map(each -> each.judgement().orElseThrow().verdict())
+                .anyMatch(verdict -> verdict != Verdict.ACCEPTED
+                        && verdict != Verdict.COMPILE_ERROR
+                        && verdict != Verdict.JUDGE_ERROR);
+        String said = solved
+                ? "Accepted. It passed every test."
+                : last.verdict() == Verdict.ACCEPTED
+                        ? "You didn't get through the last stage."
+                        : "Your last submission: " + last.label() + ".";
+        return Optional.of(new Score(
+                List.of(new Mark("Solution", 0, 0, Duration.ZERO, said, "", "")),
+                Optional.of(solved && !late && helped.isEmpty() ? Grade.YES : Grade.NO)
+                        .filter(_ -> solved || failed || !early),
+                late || helped.isPresent()
+                        ? List.of("Your code is right.", helped.orElse("It took too long."))
+                        : List.of(solved ? "Your code is right." : "Your code isn't done."),
+                Optional.empty()));
     }
 
     /// What the round's timer showed at that moment.
     private Duration usedUntil(RoundState round, Instant moment) {
-        return RoundState.of(
-                        journal.sessions().of(round.id()).stream()
-                                .takeWhile(event -> !event.at().isAfter(moment))
-                                .toList())
+        return RoundState.of(journal.sessions().of(round.id()).stream()
+                        .takeWhile(event -> !event.at().isAfter(moment))
+                        .toList())
                 .orElse(round)
                 .used(moment);
     }
@@ -252,12 +221,9 @@ public final class RoundScores {
         Instant end = round.endedAt().orElse(Instant.MAX);
         return parts.apply(exercise).stream()
                 .filter(id -> !id.is(ExerciseId.QUESTION))
-                .flatMap(id ->
-                        journal
-                                .history()
-                                .newest(Optional.of(id), Optional.empty(), SUBMISSIONS_MAX)
-                                .stream())
-                .filter(each -> !each.at().isBefore(round.startedAt()) && !each.at().isAfter(end))
+                .flatMap(id -> journal.history().newest(Optional.of(id), Optional.empty(), SUBMISSIONS_MAX).stream())
+                .filter(each ->
+                        !each.at().isBefore(round.startedAt()) && !each.at().isAfter(end))
                 .sorted(Comparator.comparing(StoredSubmission::at));
     }
 
@@ -265,27 +231,23 @@ public final class RoundScores {
         Instant lately = clock.instant().minus(JUDGING_MAX);
         return round.endedAt().filter(lately::isAfter).isPresent()
                 || during(round, item.plan().exercise())
-                        .allMatch(each ->
-                                each.judged()
-                                        .filter(StoredSubmission.Judged::explained)
-                                        .isPresent());
+                        .allMatch(each -> each.judged()
+                                .filter(StoredSubmission.Judged::explained)
+                                .isPresent());
     }
 
-    private CodingEvidence evidence(
-            RoundState round, RoundItem item, Problem problem, boolean early) {
-        Instant solved =
-                item.submissions().stream()
-                        .flatMap(sent -> journal.history().find(sent.id()).stream())
-                        .map(StoredSubmission::at)
-                        .max(Instant::compareTo)
-                        .orElse(round.startedAt());
+    private CodingEvidence evidence(RoundState round, RoundItem item, Problem problem, boolean early) {
+        Instant solved = item.submissions().stream()
+                .flatMap(sent -> journal.history().find(sent.id()).stream())
+                .map(StoredSubmission::at)
+                .max(Instant::compareTo)
+                .orElse(round.startedAt());
         // The problem's own page has the same hints, and the solution.
-        List<InterviewLog.Step> elsewhere =
-                journal.interviews().steps(problem.slug()).stream()
-                        .filter(step -> step.at().isAfter(round.startedAt().minus(FRESH)))
-                        .filter(step -> !step.at().isAfter(solved))
-                        .map(Entry::body)
-                        .toList();
+        List<InterviewLog.Step> elsewhere = journal.interviews().steps(problem.slug()).stream()
+                .filter(step -> step.at().isAfter(round.startedAt().minus(FRESH)))
+                .filter(step -> !step.at().isAfter(solved))
+                .map(Entry::body)
+                .toList();
         List<Duration> hints = new ArrayList<>();
         elsewhere.stream()
                 .filter(step -> step.kind() == Help.HINT && !item.hasHint(step.item()))
@@ -299,13 +261,11 @@ public final class RoundScores {
                 item.askedFirst(),
                 new OwnTests(problem, item, this::judgement).beforeSubmitting(),
                 item.approaches().stream()
-                        .map(each ->
-                                new Plan(
-                                        item.at(each.seq()),
-                                        item.isClear(each)
-                                                || new ApproachWords(each.text()).isClear(),
-                                        item.isClear(each),
-                                        Growth.of(each.costs().time())))
+                        .map(each -> new Plan(
+                                item.at(each.seq()),
+                                item.isClear(each) || new ApproachWords(each.text()).isClear(),
+                                item.isClear(each),
+                                Growth.of(each.costs().time())))
                         .toList(),
                 attempts(item),
                 hints,
@@ -315,11 +275,10 @@ public final class RoundScores {
     /// The submissions that have a verdict. A failure of the judge isn't the candidate's.
     public List<Attempt> attempts(RoundItem item) {
         return item.submissions().stream()
-                .flatMap(sent ->
-                        judgement(sent.id())
-                                .filter(each -> each.verdict() != Verdict.JUDGE_ERROR)
-                                .map(each -> attempt(item.at(sent.seq()), each))
-                                .stream())
+                .flatMap(sent -> judgement(sent.id())
+                        .filter(each -> each.verdict() != Verdict.JUDGE_ERROR)
+                        .map(each -> attempt(item.at(sent.seq()), each))
+                        .stream())
                 .toList();
     }
 

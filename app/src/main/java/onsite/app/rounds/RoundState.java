@@ -100,21 +100,14 @@ public record RoundState(
     public List<Done> done() {
         Instant at = endedAt.orElse(startedAt);
         boolean held = !interviewer.isEmpty() || items.stream().anyMatch(RoundItem::isAttempted);
-        Optional<Rating> rating =
-                given().isEmpty() || isEarly(at) || !held
-                        ? Optional.empty()
-                        : Optional.of(rating(RoundVote.of(given().values())));
+        Optional<Rating> rating = given().isEmpty() || isEarly(at) || !held
+                ? Optional.empty()
+                : Optional.of(rating(RoundVote.of(given().values())));
         return items.stream()
                 .filter(asked -> !asked.plan().exercise().is(ExerciseId.PROBLEM))
                 .filter(asked -> asked.room().isEmpty())
                 .map(asked ->
-                        new Done(
-                                id + "/" + asked.index(),
-                                asked.plan().exercise(),
-                                rating,
-                                "",
-                                asked.spent(),
-                                at))
+                        new Done(id + "/" + asked.index(), asked.plan().exercise(), rating, "", asked.spent(), at))
                 .toList();
     }
 
@@ -137,11 +130,10 @@ public record RoundState(
 
     /// Time spent in the whole round, pauses left out.
     public Duration used(Instant now) {
-        long millis =
-                items.stream()
-                        .flatMap(each -> each.millisByStage().values().stream())
-                        .mapToLong(Long::longValue)
-                        .sum();
+        long millis = items.stream()
+                .flatMap(each -> each.millisByStage().values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
         return Duration.ofMillis(millis).plus(running(now));
     }
 

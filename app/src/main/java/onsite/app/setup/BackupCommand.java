@@ -46,8 +46,7 @@ public final class BackupCommand implements Callable<Integer> {
             if (rows.isEmpty()) {
                 out.println("You have no backups yet. ./onsite backup makes one.");
             }
-            rows.forEach(
-                    row -> out.printf("%-23s %9s  %s%n", row.at().exact(), row.size(), row.file()));
+            rows.forEach(row -> out.printf("%-23s %9s  %s%n", row.at().exact(), row.size(), row.file()));
             return Exit.DONE;
         }
         Path file = target == null ? backups.folder().resolve(Backups.manualName(now)) : target;

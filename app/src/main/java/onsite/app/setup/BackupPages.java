@@ -25,8 +25,7 @@ public final class BackupPages implements Routes {
     /// Nobody should learn only after writing a story that it can't be saved.
     private void check(Context context) {
         boolean page = String.valueOf(context.header("Accept")).contains("text/html");
-        if ((page && !context.path().equals(ExportPages.PATH))
-                || context.path().equals("/health")) {
+        if ((page && !context.path().equals(ExportPages.PATH)) || context.path().equals("/health")) {
             house.store().check();
         }
     }

@@ -17,12 +17,11 @@ public record BackupsView(List<Row> rows, Path folder, String failure) {
     static BackupsView of(Backups backups, ZonedDateTime now) {
         return new BackupsView(
                 backups.all().stream()
-                        .map(each ->
-                                new Row(
-                                        each.file(),
-                                        each.reason().label(),
-                                        Moment.of(each.at(), now.toInstant(), now.getZone()),
-                                        Words.bytes(each.bytes())))
+                        .map(each -> new Row(
+                                each.file(),
+                                each.reason().label(),
+                                Moment.of(each.at(), now.toInstant(), now.getZone()),
+                                Words.bytes(each.bytes())))
                         .toList(),
                 backups.folder(),
                 backups.failure());

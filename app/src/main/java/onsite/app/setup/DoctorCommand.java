@@ -10,9 +10,7 @@ import onsite.workshop.Environment;
 import onsite.workshop.language.Toolchain;
 import picocli.CommandLine.Command;
 
-@Command(
-        name = "doctor",
-        description = "Checks the sandbox and the programming languages on this computer.")
+@Command(name = "doctor", description = "Checks the sandbox and the programming languages on this computer.")
 public final class DoctorCommand implements Callable<Integer> {
     private static final int LABEL = 10;
     private final Surroundings surroundings;

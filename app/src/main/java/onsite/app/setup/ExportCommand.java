@@ -32,8 +32,8 @@ public final class ExportCommand implements Callable<Integer> {
         Path database = surroundings.home().database();
         try (ReadableStore readable = ReadableStore.ofDatabase(database)) {
             readable.losses()
-                    .ifPresent(losses ->
-                            RecoverCommand.print(database, losses, surroundings.terminal().err()));
+                    .ifPresent(losses -> RecoverCommand.print(
+                            database, losses, surroundings.terminal().err()));
             Store store = readable.store();
             var archive = new Archive(store, store.journal(), EventCheck::complaint);
             if (target.equals("-")) {
@@ -42,12 +42,12 @@ public final class ExportCommand implements Callable<Integer> {
                 out.println();
                 if (out.checkError()) { // a PrintStream never throws
                     throw new BadInput(
-                            "The export is incomplete: standard output was closed, or its disk is"
-                                    + " full.");
+                            "The export is incomplete: standard output was closed, or its disk is" + " full.");
                 }
             } else {
                 AtomicFile.write(
-                        Path.of(target), out -> archive.write(out, surroundings.clock().instant()));
+                        Path.of(target),
+                        out -> archive.write(out, surroundings.clock().instant()));
                 surroundings.terminal().err().println("Wrote " + target + ".");
             }
             return Exit.DONE;

@@ -36,8 +36,7 @@ public final class ExportPages implements Routes {
     static final String PATH = "/export.json";
     private static final String IMPORT = "/import";
     private static final String THIS_FILE = "This file";
-    private static final SizeLimit GROUP_SIZE =
-            new SizeLimit(200, "a group's server", "Import a smaller one.");
+    private static final SizeLimit GROUP_SIZE = new SizeLimit(200, "a group's server", "Import a smaller one.");
 
     private final House house;
 
@@ -61,10 +60,7 @@ public final class ExportPages implements Routes {
     private void write(Context context) {
         Semaphore free = exporting.of(house.visit(context));
         if (!free.tryAcquire()) {
-            throw new Refusal(
-                    429,
-                    "Export in progress",
-                    "Another export is in progress. Try again in a moment.");
+            throw new Refusal(429, "Export in progress", "Another export is in progress. Try again in a moment.");
         }
         try {
             send(context);
@@ -74,8 +70,7 @@ public final class ExportPages implements Routes {
     }
 
     private void send(Context context) {
-        var archive =
-                new Archive(house.store(), house.visit(context).journal(), EventCheck::complaint);
+        var archive = new Archive(house.store(), house.visit(context).journal(), EventCheck::complaint);
         context.contentType("application/json")
                 .header("Content-Disposition", "attachment; filename=onsite-export.json");
         try {
@@ -107,15 +102,13 @@ public final class ExportPages implements Routes {
     /// @param report empty before an import, if there is a complaint, and for a file from Anki
     /// @param cards what a file from Anki added, in sentences
     /// @param limit for an export
-    public record ImportView(
-            Optional<ImportReport> report, List<String> cards, String complaint, SizeLimit limit) {}
+    public record ImportView(Optional<ImportReport> report, List<String> cards, String complaint, SizeLimit limit) {}
 
     private static SizeLimit limit(Context context) {
         return Visitor.of(context).inGroup() ? GROUP_SIZE : Archive.SIZE;
     }
 
-    private void show(
-            Context context, Optional<ImportReport> report, List<String> cards, String complaint) {
+    private void show(Context context, Optional<ImportReport> report, List<String> cards, String complaint) {
         house.show(
                 context,
                 "setup/import",
@@ -157,9 +150,8 @@ public final class ExportPages implements Routes {
             return;
         }
         List<String> chosen = context.queryParams("replace");
-        Imported imported =
-                new Archive(house.store(), journal, EventCheck::complaint)
-                        .read(in, THIS_FILE, each -> chosen.contains(each.key()), house.now());
+        Imported imported = new Archive(house.store(), journal, EventCheck::complaint)
+                .read(in, THIS_FILE, each -> chosen.contains(each.key()), house.now());
         show(context, Optional.of(new ImportReport(imported)), List.of(), "");
     }
 }

@@ -31,8 +31,7 @@ public record Hub(String address) implements Models.Source {
         String path = file.repository() + "/resolve/" + file.revision() + "/" + file.path();
         try {
             // Unlike HttpClient, this notices a download that stalls halfway.
-            if (!(URI.create(address + "/" + path).toURL().openConnection()
-                    instanceof HttpURLConnection connection)) {
+            if (!(URI.create(address + "/" + path).toURL().openConnection() instanceof HttpURLConnection connection)) {
                 throw new IllegalArgumentException("not HTTP");
             }
             connection.setConnectTimeout(SILENCE_MILLIS_MAX);
@@ -41,16 +40,13 @@ public record Hub(String address) implements Models.Source {
             if (status != HttpURLConnection.HTTP_OK) {
                 connection.disconnect();
                 throw new ModelException(
-                        "%s returned status %d for %s/%s."
-                                .formatted(name(), status, file.repository(), file.path()));
+                        "%s returned status %d for %s/%s.".formatted(name(), status, file.repository(), file.path()));
             }
             return connection.getInputStream();
         } catch (IllegalArgumentException e) {
             throw new ModelException("HF_ENDPOINT must start with https:// or http://.", e);
         } catch (IOException e) {
-            throw new ModelException(
-                    "Onsite can't reach " + name() + ", so check your connection or use a folder.",
-                    e);
+            throw new ModelException("Onsite can't reach " + name() + ", so check your connection or use a folder.", e);
         }
     }
 }

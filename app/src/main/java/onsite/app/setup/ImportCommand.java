@@ -29,8 +29,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description =
-                    "a file of up to 2 GB from ./onsite export; or from Anki, " + AnkiImport.LIMITS)
+            description = "a file of up to 2 GB from ./onsite export; or from Anki, " + AnkiImport.LIMITS)
     private Path file = Path.of("");
 
     @Option(names = "--replace", description = "use the file's version of whatever differs")
@@ -65,13 +64,12 @@ public final class ImportCommand implements Callable<Integer> {
             if (Files.size(file) > Archive.SIZE.bytes()) { // before it's copied
                 throw new BadInput(Archive.SIZE.refusal(file.toString()));
             }
-            Imported imported =
-                    new Archive(store, store.journal(), EventCheck::complaint)
-                            .read(
-                                    in,
-                                    file.toString(),
-                                    each -> replace || chosen.contains(each.number()),
-                                    surroundings.clock().instant());
+            Imported imported = new Archive(store, store.journal(), EventCheck::complaint)
+                    .read(
+                            in,
+                            file.toString(),
+                            each -> replace || chosen.contains(each.number()),
+                            surroundings.clock().instant());
             print(new ImportReport(imported));
             return Exit.DONE;
         } catch (AnkiImport.Refused e) {
@@ -87,10 +85,7 @@ public final class ImportCommand implements Callable<Integer> {
         for (Difference each : report.imported().overtaken()) {
             out.println();
             out.println(ImportReport.title(each) + ", before this import");
-            each.fields()
-                    .forEach(field ->
-                            out.println(
-                                    ImportReport.line("   " + field.name() + ": " + field.here())));
+            each.fields().forEach(field -> out.println(ImportReport.line("   " + field.name() + ": " + field.here())));
         }
         int number = 0;
         for (Difference each : report.differences()) {

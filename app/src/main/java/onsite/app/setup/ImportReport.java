@@ -20,37 +20,35 @@ public record ImportReport(Imported imported) {
     /// What people look for in an export. The rest only adds to these.
     private record Kind(String word, String one, String many) {}
 
-    private static final List<Kind> KINDS =
-            List.of(
-                    new Kind("submissions", "submission", "submissions"),
-                    new Kind("card", "card review", "card reviews"),
-                    new Kind("rated", "rated exercise", "rated exercises"),
-                    new Kind("drafts", "draft", "drafts"),
-                    new Kind("session", "mock interview event", "mock interview events"),
-                    new Kind("own-exercise", "exercise of your own", "exercises of your own"),
-                    new Kind("target", "plan", "plans"),
-                    new Kind("application", "application step", "application steps"),
-                    new Kind("offer", "offer edit", "offer edits"),
-                    new Kind("story", "story edit", "story edits"),
-                    new Kind("transcript", "transcript", "transcripts"),
-                    new Kind("own-card", "card edit", "card edits"),
-                    new Kind("win", "win", "wins"));
+    private static final List<Kind> KINDS = List.of(
+            new Kind("submissions", "submission", "submissions"),
+            new Kind("card", "card review", "card reviews"),
+            new Kind("rated", "rated exercise", "rated exercises"),
+            new Kind("drafts", "draft", "drafts"),
+            new Kind("session", "mock interview event", "mock interview events"),
+            new Kind("own-exercise", "exercise of your own", "exercises of your own"),
+            new Kind("target", "plan", "plans"),
+            new Kind("application", "application step", "application steps"),
+            new Kind("offer", "offer edit", "offer edits"),
+            new Kind("story", "story edit", "story edits"),
+            new Kind("transcript", "transcript", "transcripts"),
+            new Kind("own-card", "card edit", "card edits"),
+            new Kind("win", "win", "wins"));
 
     /// What can differ.
-    private static final List<Kind> THINGS =
-            List.of(
-                    new Kind("story", "story", "stories"),
-                    new Kind("application", "application", "applications"),
-                    new Kind("offer", "offer", "offers"),
-                    new Kind("data-point", "salary report", "salary reports"),
-                    new Kind("wishes", "list of priorities", "lists of priorities"),
-                    new Kind("own-exercise", "exercise", "exercises"),
-                    new Kind("own-card", "card", "cards"),
-                    new Kind("win", "win", "wins"),
-                    new Kind("signature", "signature", "signatures"),
-                    new Kind("target", "plan", "plans"),
-                    new Kind("submission", "submission", "submissions"),
-                    new Kind("transcript", "transcript", "transcripts"));
+    private static final List<Kind> THINGS = List.of(
+            new Kind("story", "story", "stories"),
+            new Kind("application", "application", "applications"),
+            new Kind("offer", "offer", "offers"),
+            new Kind("data-point", "salary report", "salary reports"),
+            new Kind("wishes", "list of priorities", "lists of priorities"),
+            new Kind("own-exercise", "exercise", "exercises"),
+            new Kind("own-card", "card", "cards"),
+            new Kind("win", "win", "wins"),
+            new Kind("signature", "signature", "signatures"),
+            new Kind("target", "plan", "plans"),
+            new Kind("submission", "submission", "submissions"),
+            new Kind("transcript", "transcript", "transcripts"));
 
     private static final Kind RECORD = new Kind("", "practice record", "practice records");
 
@@ -76,18 +74,13 @@ public record ImportReport(Imported imported) {
                             + " changed both here and in the file. Onsite kept the file's later version. Copy what you still need from below.");
         }
         if (!differences().isEmpty()) {
-            sentences.add(
-                    counted(differences())
-                            + (differences().size() == 1
-                                    ? " differs and wasn't changed."
-                                    : " differ and weren't changed."));
+            sentences.add(counted(differences())
+                    + (differences().size() == 1 ? " differs and wasn't changed." : " differ and weren't changed."));
         }
         if (!differences().stream().allMatch(Difference::replaceable)) {
             sentences.add("An import can't change submissions or other records of what happened.");
         }
-        return sentences.isEmpty()
-                ? List.of("Everything in this export is already here.")
-                : sentences;
+        return sentences.isEmpty() ? List.of("Everything in this export is already here.") : sentences;
     }
 
     /// Such as `Story: Stale prices`.
@@ -100,10 +93,8 @@ public record ImportReport(Imported imported) {
     static Difference.Field excerpt(Difference.Field field) {
         int first = Arrays.mismatch(field.here().toCharArray(), field.there().toCharArray());
         int from = first < EXCERPT - CONTEXT ? 0 : first - CONTEXT;
-        UnaryOperator<String> cut =
-                text -> Text.cut((from == 0 ? "" : "…") + line(text.substring(from)), EXCERPT);
-        return new Difference.Field(
-                line(field.name()), cut.apply(field.here()), cut.apply(field.there()));
+        UnaryOperator<String> cut = text -> Text.cut((from == 0 ? "" : "…") + line(text.substring(from)), EXCERPT);
+        return new Difference.Field(line(field.name()), cut.apply(field.here()), cut.apply(field.there()));
     }
 
     static String line(String text) {
@@ -120,26 +111,17 @@ public record ImportReport(Imported imported) {
     private static String counted(List<Difference> all) {
         Map<Kind, Integer> counts = new LinkedHashMap<>();
         all.forEach(each -> counts.merge(kind(each), 1, Integer::sum));
-        return Wording.all(
-                counts.entrySet().stream()
-                        .map(each ->
-                                Words.count(
-                                        each.getValue(), each.getKey().one(), each.getKey().many()))
-                        .toList());
+        return Wording.all(counts.entrySet().stream()
+                .map(each -> Words.count(
+                        each.getValue(), each.getKey().one(), each.getKey().many()))
+                .toList());
     }
 
     private static String added(Map<String, Integer> added) {
-        List<String> counts =
-                KINDS.stream()
-                        .filter(kind -> added.containsKey(kind.word()))
-                        .map(kind ->
-                                Words.count(
-                                        added.getOrDefault(kind.word(), 0),
-                                        kind.one(),
-                                        kind.many()))
-                        .toList();
-        return counts.isEmpty()
-                ? "Updated what was already here."
-                : "Added " + Wording.all(counts) + ".";
+        List<String> counts = KINDS.stream()
+                .filter(kind -> added.containsKey(kind.word()))
+                .map(kind -> Words.count(added.getOrDefault(kind.word(), 0), kind.one(), kind.many()))
+                .toList();
+        return counts.isEmpty() ? "Updated what was already here." : "Added " + Wording.all(counts) + ".";
     }
 }

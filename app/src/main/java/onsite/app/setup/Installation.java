@@ -60,7 +60,9 @@ final class Installation {
         // In this order, so that an installation that has ended shows everything it did.
         boolean stillRunning = running.get();
         return new ModelsView(
-                Stream.of(Model.values()).map(model -> ModelsView.Row.of(model, models)).toList(),
+                Stream.of(Model.values())
+                        .map(model -> ModelsView.Row.of(model, models))
+                        .toList(),
                 hub.name(),
                 stillRunning,
                 bytes.get(),

@@ -17,9 +17,9 @@ public record ModelChoice(Optional<ModelServer> server, Form form, String tested
     private static final int LENGTH_MAX = 2_000;
 
     static ModelChoice of(Optional<ModelServer> server, String tested) {
-        Map<String, String> values =
-                server.map(it -> Map.of("address", it.address().toString(), "model", it.model()))
-                        .orElse(Map.of());
+        Map<String, String> values = server.map(
+                        it -> Map.of("address", it.address().toString(), "model", it.model()))
+                .orElse(Map.of());
         return new ModelChoice(server, new Form(values), tested);
     }
 
@@ -30,23 +30,20 @@ public record ModelChoice(Optional<ModelServer> server, Form form, String tested
         var form = new Form(Forms.typed(context, List.of("address", "model"), LENGTH_MAX));
         form.require("address", "Enter your server's address, such as http://localhost:11434/v1.");
         form.require("model", "Enter the name that your server uses for the model.");
-        Optional<URI> address =
-                form.read(
-                        "address",
-                        ModelServer::address,
-                        "Start with http:// or https://, and leave out passwords and parameters.");
+        Optional<URI> address = form.read(
+                "address",
+                ModelServer::address,
+                "Start with http:// or https://, and leave out passwords and parameters.");
         String typed = Forms.field(context, "key");
         if (typed.length() > LENGTH_MAX || !ModelServer.isKey(typed)) {
             form.complain("key", "A key has no spaces or special letters, so paste it again.");
         }
-        String kept =
-                before.filter(old -> address.equals(Optional.of(old.address())))
-                        .map(ModelServer::key)
-                        .orElse("");
+        String kept = before.filter(old -> address.equals(Optional.of(old.address())))
+                .map(ModelServer::key)
+                .orElse("");
         String key = typed.isEmpty() ? kept : typed;
         return new ModelChoice(
-                address.filter(_ -> !form.hasComplaints())
-                        .map(it -> new ModelServer(it, form.value("model"), key)),
+                address.filter(_ -> !form.hasComplaints()).map(it -> new ModelServer(it, form.value("model"), key)),
                 form,
                 "");
     }
@@ -63,15 +60,14 @@ public record ModelChoice(Optional<ModelServer> server, Form form, String tested
     }
 
     public String destination() {
-        return server.map(it ->
-                        it.isOnThisMachine()
-                                ? "All of this goes to "
-                                        + it.host()
-                                        + ", a server on this machine. Onsite can't tell whether"
-                                        + " that server passes it on."
-                                : "All of this leaves your machine and goes to "
-                                        + it.host()
-                                        + (it.isEncrypted() ? "." : ", without encryption."))
+        return server.map(it -> it.isOnThisMachine()
+                        ? "All of this goes to "
+                                + it.host()
+                                + ", a server on this machine. Onsite can't tell whether"
+                                + " that server passes it on."
+                        : "All of this leaves your machine and goes to "
+                                + it.host()
+                                + (it.isEncrypted() ? "." : ", without encryption."))
                 .orElse("Unless the server runs on this machine, all of this leaves it.");
     }
 

@@ -52,8 +52,7 @@ public final class ModelsCommand implements Callable<Integer> {
         @Override
         public Integer call() {
             Models models = surroundings.models();
-            Models.Source source =
-                    from == null ? Hub.of(surroundings.environment()) : Models.from(from);
+            Models.Source source = from == null ? Hub.of(surroundings.environment()) : Models.from(from);
             for (Model model : Model.values()) {
                 try {
                     models.install(model, source, _ -> {});
@@ -61,10 +60,7 @@ public final class ModelsCommand implements Callable<Integer> {
                     throw new BadInput(String.valueOf(e.getMessage()), e);
                 }
                 String size = ModelsView.megabytes(model.bytes());
-                surroundings
-                        .terminal()
-                        .out()
-                        .println("The model for " + model.id() + " is installed (" + size + ").");
+                surroundings.terminal().out().println("The model for " + model.id() + " is installed (" + size + ").");
             }
             return Exit.DONE;
         }

@@ -9,32 +9,30 @@ import onsite.listening.models.Models;
 /// @param hub the name of the server that has them
 /// @param bytesDone while it's running
 /// @param failure why the last installation failed, or why a model doesn't run; may be empty
-public record ModelsView(
-        List<Row> rows, String hub, boolean running, long bytesDone, String failure) {
+public record ModelsView(List<Row> rows, String hub, boolean running, long bytesDone, String failure) {
 
     /// @param about what it does, or what's missing without it
     public record Row(String name, boolean installed, long bytes, String about) {
         static Row of(Model model, Models models) {
-            boolean there =
-                    models.find(model).isPresent()
-                            && (model != Model.MEANING || models.trouble().isEmpty());
+            boolean there = models.find(model).isPresent()
+                    && (model != Model.MEANING || models.trouble().isEmpty());
             return switch (model) {
                 case MEANING ->
-                        new Row(
-                                "Meaning",
-                                there,
-                                model.bytes(),
-                                there
-                                        ? "The interviewer and search understand your own words."
-                                        : "Without it, the interviewer and search only match keywords.");
+                    new Row(
+                            "Meaning",
+                            there,
+                            model.bytes(),
+                            there
+                                    ? "The interviewer and search understand your own words."
+                                    : "Without it, the interviewer and search only match keywords.");
                 case HEARING ->
-                        new Row(
-                                "Hearing",
-                                there,
-                                model.bytes(),
-                                there
-                                        ? "Your debrief can show what you said out loud."
-                                        : "Without it, Onsite can't transcribe what you say.");
+                    new Row(
+                            "Hearing",
+                            there,
+                            model.bytes(),
+                            there
+                                    ? "Your debrief can show what you said out loud."
+                                    : "Without it, Onsite can't transcribe what you say.");
             };
         }
 
@@ -56,7 +54,10 @@ public record ModelsView(
     }
 
     public String missing() {
-        return megabytes(rows.stream().filter(row -> !row.installed()).mapToLong(Row::bytes).sum());
+        return megabytes(rows.stream()
+                .filter(row -> !row.installed())
+                .mapToLong(Row::bytes)
+                .sum());
     }
 
     static String megabytes(long bytes) {

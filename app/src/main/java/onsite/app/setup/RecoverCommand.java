@@ -14,9 +14,7 @@ import onsite.app.terminal.Exit;
 import onsite.app.text.Words;
 import picocli.CommandLine.Command;
 
-@Command(
-        name = "recover",
-        description = "Rescues what can be read from a damaged database, and lists what's lost.")
+@Command(name = "recover", description = "Rescues what can be read from a damaged database, and lists what's lost.")
 public final class RecoverCommand implements Callable<Integer> {
     private static final int LINES_MAX = 15;
 
@@ -48,18 +46,16 @@ public final class RecoverCommand implements Callable<Integer> {
         Path database = surroundings.home().database();
         PrintStream out = surroundings.terminal().out();
         Optional<Recovery> recovery =
-                Recovery.run(
-                        database, surroundings.clock().instant().atZone(ZoneId.systemDefault()));
+                Recovery.run(database, surroundings.clock().instant().atZone(ZoneId.systemDefault()));
         recovery.ifPresent(done -> {
             print(database, done.losses(), out);
             if (done.losses().lost().size() > LINES_MAX) {
                 out.println("The whole list is in " + done.list() + ".");
             }
-            out.println(
-                    "Your data is in a new database now. If Onsite is running, restart it. The"
-                            + " damaged file is "
-                            + done.damaged()
-                            + ".");
+            out.println("Your data is in a new database now. If Onsite is running, restart it. The"
+                    + " damaged file is "
+                    + done.damaged()
+                    + ".");
         });
         return recovery;
     }
@@ -70,17 +66,14 @@ public final class RecoverCommand implements Callable<Integer> {
                 "%s is damaged. Rescued %s%s%n",
                 damaged,
                 Words.count(losses.rescued(), "record", "records"),
-                lost.isEmpty()
-                        ? losses.complete() ? ", and lost none." : "."
-                        : ", and lost " + lost.size() + ":");
+                lost.isEmpty() ? losses.complete() ? ", and lost none." : "." : ", and lost " + lost.size() + ":");
         lost.stream().limit(LINES_MAX).forEach(line -> out.println("  " + line));
         if (lost.size() > LINES_MAX) {
             out.println("  and " + (lost.size() - LINES_MAX) + " more");
         }
         if (!losses.complete()) {
-            out.println(
-                    "The damage also hides what the file contained, so Onsite can't tell whether"
-                            + " anything else is missing.");
+            out.println("The damage also hides what the file contained, so Onsite can't tell whether"
+                    + " anything else is missing.");
         }
     }
 }

@@ -32,9 +32,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /// A restore is an import, so it only adds rows, and a running server sees them at once.
-@Command(
-        name = "restore",
-        description = "Brings back what's missing from a backup. Keeps what you've done since.")
+@Command(name = "restore", description = "Brings back what's missing from a backup. Keeps what you've done since.")
 public final class RestoreCommand implements Callable<Integer> {
     /// What people write themselves and can delete. Transcripts stay erased.
     private static final List<Kind<?>> DELETABLE =
@@ -77,11 +75,8 @@ public final class RestoreCommand implements Callable<Integer> {
         if (named == null) {
             return backups.all().stream()
                     .findFirst()
-                    .orElseThrow(() ->
-                            new BadInput(
-                                    "There is no backup in "
-                                            + backups.folder()
-                                            + ". Name one: ./onsite restore FILE."))
+                    .orElseThrow(() -> new BadInput(
+                            "There is no backup in " + backups.folder() + ". Name one: ./onsite restore FILE."))
                     .file();
         }
         Path file = Files.isDirectory(named) ? new Home(named).database() : named;
@@ -102,10 +97,10 @@ public final class RestoreCommand implements Callable<Integer> {
                         .write(out, surroundings.clock().instant());
             }
             try (InputStream in = Files.newInputStream(export)) {
-                Imported imported =
-                        new Archive(to, to.journal(), EventCheck::complaint)
-                                .read(in, name.toString());
-                return imported.added().values().stream().mapToInt(Integer::intValue).sum();
+                Imported imported = new Archive(to, to.journal(), EventCheck::complaint).read(in, name.toString());
+                return imported.added().values().stream()
+                        .mapToInt(Integer::intValue)
+                        .sum();
             }
         } catch (IOException e) {
             throw DiskFull.caused(e) ? new DiskFull(export, e) : new UncheckedIOException(e);
@@ -116,11 +111,10 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private <T> int undelete(Kind<T> kind, Journal backup, Journal journal) {
         Entries<T> here = journal.entries(kind);
-        List<String> deleted =
-                backup.entries(kind).current().stream()
-                        .map(Entry::id)
-                        .filter(id -> here.find(id).filter(Entry::removed).isPresent())
-                        .toList();
+        List<String> deleted = backup.entries(kind).current().stream()
+                .map(Entry::id)
+                .filter(id -> here.find(id).filter(Entry::removed).isPresent())
+                .toList();
         deleted.forEach(id -> here.restore(id, surroundings.clock().instant()));
         return deleted.size();
     }

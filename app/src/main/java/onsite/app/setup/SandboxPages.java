@@ -13,14 +13,8 @@ import onsite.app.web.Routes;
 public record SandboxPages(Waiver waiver) implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
-        routes.post(
-                "/setup/sandbox/waive",
-                context -> answer(context, waiver::give),
-                Access.OWN_COMPUTER);
-        routes.post(
-                "/setup/sandbox/require",
-                context -> answer(context, this::withdraw),
-                Access.OWN_COMPUTER);
+        routes.post("/setup/sandbox/waive", context -> answer(context, waiver::give), Access.OWN_COMPUTER);
+        routes.post("/setup/sandbox/require", context -> answer(context, this::withdraw), Access.OWN_COMPUTER);
     }
 
     private void withdraw() {
@@ -28,9 +22,7 @@ public record SandboxPages(Waiver waiver) implements Routes {
             throw new Refusal(
                     409,
                     "Allowed at the start",
-                    "Onsite was started with "
-                            + Waiver.VARIABLE
-                            + "=yes. Restart it without that.");
+                    "Onsite was started with " + Waiver.VARIABLE + "=yes. Restart it without that.");
         }
         waiver.withdraw();
     }

@@ -45,8 +45,7 @@ public final class SetupPages implements Routes {
     public void addTo(RoutesConfig routes) {
         routes.get("/setup", context -> show(context, EMPTY, choice("")));
         routes.post("/setup/models", this::download, Access.OWN_COMPUTER);
-        routes.post(
-                "/setup/models/progress", context -> back(context, "models"), Access.OWN_COMPUTER);
+        routes.post("/setup/models/progress", context -> back(context, "models"), Access.OWN_COMPUTER);
         routes.post("/setup/models/folder", this::copy, Access.OWN_COMPUTER);
         routes.post("/setup/language-model", this::choose, Access.OWN_COMPUTER);
         routes.post("/setup/language-model/test", this::test, Access.OWN_COMPUTER);
@@ -54,12 +53,11 @@ public final class SetupPages implements Routes {
     }
 
     private void show(Context context, Form folder, ModelChoice choice) {
-        var view =
-                new SetupView(
-                        environment.get(),
-                        house.catalog().problems().size(),
-                        house.catalog().diagnostics(),
-                        home);
+        var view = new SetupView(
+                environment.get(),
+                house.catalog().problems().size(),
+                house.catalog().diagnostics(),
+                home);
         var backups = BackupsView.of(house.store().backups(), house.now().atZone(house.zone()));
         var page = new SetupView.Page(view, installation.view(hub), folder, choice, backups);
         house.show(

@@ -15,23 +15,17 @@ public record SetupView(Environment here, int problems, List<Diagnostic> broken,
     /// Everything on the page.
     ///
     /// @param folder the form for taking the models from a folder
-    public record Page(
-            SetupView machine,
-            ModelsView models,
-            Form folder,
-            ModelChoice choice,
-            BackupsView backups) {}
+    public record Page(SetupView machine, ModelsView models, Form folder, ModelChoice choice, BackupsView backups) {}
 
     /// The most serious thing that's wrong.
     public String headline(boolean isolated) {
         if (!isolated) {
             return "The sandbox is missing.";
         }
-        List<String> missing =
-                here.toolchains().stream()
-                        .filter(tool -> !tool.isPresent())
-                        .map(tool -> tool.language().label())
-                        .toList();
+        List<String> missing = here.toolchains().stream()
+                .filter(tool -> !tool.isPresent())
+                .map(tool -> tool.language().label())
+                .toList();
         if (!missing.isEmpty()) {
             return "Onsite can't run " + String.join(" or ", missing) + " yet.";
         }
@@ -47,6 +41,7 @@ public record SetupView(Environment here, int problems, List<Diagnostic> broken,
     public static List<String> remarks(Toolchain tool) {
         return tool.isPresent()
                 ? tool.remarks()
-                : Stream.concat(Stream.of(tool.advice()), tool.remarks().stream()).toList();
+                : Stream.concat(Stream.of(tool.advice()), tool.remarks().stream())
+                        .toList();
     }
 }

@@ -21,34 +21,25 @@ record CodingTalk(Heard heard, Part part) {
         Optional<Said> complexity = heard.first(part, Cues::isComplexity);
         return Stream.of(
                         heard.first(part, Cues::isQuestion)
-                                .filter(said ->
-                                        code().filter(code -> code < said.time().from()).isEmpty())
+                                .filter(said -> code().filter(
+                                                code -> code < said.time().from())
+                                        .isEmpty())
                                 .map(said ->
-                                        Finding.quoting(
-                                                said,
-                                                "You asked a question out loud",
-                                                "",
-                                                "said",
-                                                Tone.PLAIN)),
+                                        Finding.quoting(said, "You asked a question out loud", "", "said", Tone.PLAIN)),
                         approach.map(this::approach)
-                                .or(() ->
-                                        missing(
+                                .or(
+                                        () -> missing(
                                                 "Onsite heard no approach",
                                                 "No sentence names a technique or a step. Before you type, say what you'll do: “I'll keep the values in a hash set.”")),
                         complexity
                                 .map(this::complexity)
-                                .or(() ->
-                                        missing(
+                                .or(
+                                        () -> missing(
                                                 "Onsite heard no complexity",
                                                 "Say the time and space complexity with your approach, before your interviewer has to ask.")),
                         heard.first(part, Cues::isEdgeCase)
                                 .map(said ->
-                                        Finding.quoting(
-                                                said,
-                                                "You brought up an edge case",
-                                                "",
-                                                "said",
-                                                Tone.PLAIN)))
+                                        Finding.quoting(said, "You brought up an edge case", "", "said", Tone.PLAIN)))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -87,17 +78,12 @@ record CodingTalk(Heard heard, Part part) {
     private Finding timed(Said said, String plain, String early, String late, String advice) {
         long after = code().map(code -> said.time().from() - code).orElse(0L);
         if (after < -TOGETHER) {
-            String detail =
-                    "That was " + Finding.length(-after) + " before your first line of code.";
+            String detail = "That was " + Finding.length(-after) + " before your first line of code.";
             return Finding.quoting(said, early, detail, "in time", Tone.GOOD);
         }
-        if (after > TOGETHER
-                && heard.covers(new Span(0, said.time().from() - after).clip(part.times()))) {
+        if (after > TOGETHER && heard.covers(new Span(0, said.time().from() - after).clip(part.times()))) {
             String detail =
-                    "Onsite first heard it "
-                            + Finding.length(after)
-                            + " after your first line of code. "
-                            + advice;
+                    "Onsite first heard it " + Finding.length(after) + " after your first line of code. " + advice;
             return Finding.quoting(said, late, detail, Finding.brief(after) + " late", Tone.LATE);
         }
         return Finding.quoting(said, plain, "", "said", Tone.PLAIN);

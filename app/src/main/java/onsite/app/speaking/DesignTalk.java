@@ -37,12 +37,11 @@ record DesignTalk(Heard heard, Part part) {
                 .toList();
     }
 
-    private Optional<Finding> find(
-            Predicate<String> cue, String title, String mark, String missing, String advice) {
+    private Optional<Finding> find(Predicate<String> cue, String title, String mark, String missing, String advice) {
         return heard.first(part, cue)
-                .map(said -> Finding.quoting(said, title, "", "said", Tone.PLAIN).marked(mark))
-                .or(() ->
-                        Optional.of(heard.missing(part, missing, advice))
-                                .filter(_ -> Span.total(part.times()) > SHORT));
+                .map(said ->
+                        Finding.quoting(said, title, "", "said", Tone.PLAIN).marked(mark))
+                .or(() -> Optional.of(heard.missing(part, missing, advice))
+                        .filter(_ -> Span.total(part.times()) > SHORT));
     }
 }

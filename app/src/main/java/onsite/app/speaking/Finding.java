@@ -12,8 +12,7 @@ import onsite.listening.hearing.Said;
 /// @param title works as a headline, too
 /// @param result a word or two beside it
 /// @param mark its name in the picture; empty if it has none
-public record Finding(
-        Optional<Long> at, String title, String detail, String result, Tone tone, String mark) {
+public record Finding(Optional<Long> at, String title, String detail, String result, Tone tone, String mark) {
     private static final long SECONDS_MAX = 119;
     private static final int QUOTE_MAX = 220;
 
@@ -32,11 +31,7 @@ public record Finding(
     /// Rests on a sentence, and begins with it.
     static Finding quoting(Said said, String title, String detail, String result, Tone tone) {
         return new Finding(
-                Optional.of(said.time().from()),
-                title,
-                (quote(said.text()) + " " + detail).strip(),
-                result,
-                tone);
+                Optional.of(said.time().from()), title, (quote(said.text()) + " " + detail).strip(), result, tone);
     }
 
     Finding marked(String name) {
@@ -53,9 +48,7 @@ public record Finding(
 
     static String quote(String text) {
         return "“"
-                + (text.length() > QUOTE_MAX
-                        ? text.substring(0, QUOTE_MAX).replaceFirst("\\s+\\S*$", "") + " …"
-                        : text)
+                + (text.length() > QUOTE_MAX ? text.substring(0, QUOTE_MAX).replaceFirst("\\s+\\S*$", "") + " …" : text)
                 + "”";
     }
 
@@ -66,9 +59,7 @@ public record Finding(
     /// Such as `80 seconds` or `4 minutes`, rounded down.
     static String length(long millis) {
         long seconds = Math.max(1, millis / 1000);
-        return seconds > SECONDS_MAX
-                ? seconds / 60 + " minutes"
-                : Words.count((int) seconds, "second", "seconds");
+        return seconds > SECONDS_MAX ? seconds / 60 + " minutes" : Words.count((int) seconds, "second", "seconds");
     }
 
     /// Such as `80 s` or `4 min`.

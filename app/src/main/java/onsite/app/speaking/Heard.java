@@ -28,28 +28,19 @@ record Heard(
     private static final long UNRECORDED_MAX = 20_000;
 
     static Heard of(Occasion occasion, List<Transcript> transcripts) {
-        List<Said> sentences =
-                transcripts.stream()
-                        .flatMap(each ->
-                                each.speech().sentences().stream()
-                                        .flatMap(said ->
-                                                occasion.onClock(each.began(), said.time()).stream()
-                                                        .reduce((first, last) ->
-                                                                new Span(
-                                                                        first.from(),
-                                                                        Math.max(
-                                                                                first.to(),
-                                                                                last.to())))
-                                                        .map(time -> new Said(time, said.text()))
-                                                        .stream()))
-                        .sorted(Comparator.comparingLong(said -> said.time().from()))
-                        .toList();
-        List<Span> code =
-                spans(
-                        occasion,
-                        transcripts,
-                        each -> each.firstCode().stream().map(at -> new Span(at, at)).toList(),
-                        0);
+        List<Said> sentences = transcripts.stream()
+                .flatMap(each -> each.speech().sentences().stream()
+                        .flatMap(said -> occasion.onClock(each.began(), said.time()).stream()
+                                .reduce((first, last) -> new Span(first.from(), Math.max(first.to(), last.to())))
+                                .map(time -> new Said(time, said.text()))
+                                .stream()))
+                .sorted(Comparator.comparingLong(said -> said.time().from()))
+                .toList();
+        List<Span> code = spans(
+                occasion,
+                transcripts,
+                each -> each.firstCode().stream().map(at -> new Span(at, at)).toList(),
+                0);
         return new Heard(
                 occasion,
                 spans(occasion, transcripts, Transcript::recorded, PAGE_LOAD),
@@ -60,16 +51,11 @@ record Heard(
     }
 
     private static List<Span> spans(
-            Occasion occasion,
-            List<Transcript> transcripts,
-            Function<Transcript, List<Span>> which,
-            long gap) {
+            Occasion occasion, List<Transcript> transcripts, Function<Transcript, List<Span>> which, long gap) {
         return Span.joined(
                 transcripts.stream()
-                        .flatMap(each ->
-                                which.apply(each).stream()
-                                        .flatMap(time ->
-                                                occasion.onClock(each.began(), time).stream()))
+                        .flatMap(each -> which.apply(each).stream()
+                                .flatMap(time -> occasion.onClock(each.began(), time).stream()))
                         .toList(),
                 gap);
     }
@@ -82,15 +68,9 @@ record Heard(
         }
         return Stream.concat(
                         occasion.parts().stream()
-                                .filter(part ->
-                                        Span.total(part.times())
-                                                > Span.total(unrecorded(part.times())))
-                                .flatMap(part ->
-                                        findings(part, embedder).stream()
-                                                .map(each ->
-                                                        occasion.parts().size() > 1
-                                                                ? each.about(part.name())
-                                                                : each)),
+                                .filter(part -> Span.total(part.times()) > Span.total(unrecorded(part.times())))
+                                .flatMap(part -> findings(part, embedder).stream()
+                                        .map(each -> occasion.parts().size() > 1 ? each.about(part.name()) : each)),
                         new Silences(this).findings().stream())
                 .sorted(Comparator.comparing(finding -> finding.at().orElse(Long.MAX_VALUE)))
                 .toList();
@@ -114,7 +94,9 @@ record Heard(
     }
 
     List<Said> sentences(Part part) {
-        return sentences.stream().filter(said -> part.contains(said.time().from())).toList();
+        return sentences.stream()
+                .filter(said -> part.contains(said.time().from()))
+                .toList();
     }
 
     /// @param test gets a sentence as it was written down
@@ -129,8 +111,7 @@ record Heard(
     /// Whether enough was recorded to tell that somebody did *not* say something then.
     boolean covers(List<Span> times) {
         long total = Span.total(times);
-        return Span.total(unrecorded(times))
-                <= Math.min(total / 2, Math.max(UNRECORDED_MAX, total / 20));
+        return Span.total(unrecorded(times)) <= Math.min(total / 2, Math.max(UNRECORDED_MAX, total / 20));
     }
 
     /// For something that the transcript of a part doesn't have.

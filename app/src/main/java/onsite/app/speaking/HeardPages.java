@@ -51,27 +51,20 @@ record HeardPages(House house, Recordings recordings) implements Routes {
 
     private HeardView.Link link(String name, String subject, Transcript transcript) {
         return new HeardView.Link(
-                name,
-                address(subject, "", transcript),
-                Moment.of(transcript.began(), house.now(), house.zone()));
+                name, address(subject, "", transcript), Moment.of(transcript.began(), house.now(), house.zone()));
     }
 
     private static String address(String subject, String action, Transcript transcript) {
-        String query =
-                Occasions.exercise(subject).isPresent()
-                        ? "?at=" + transcript.began().toEpochMilli()
-                        : "";
+        String query = Occasions.exercise(subject).isPresent()
+                ? "?at=" + transcript.began().toEpochMilli()
+                : "";
         return PATH + "/" + subject + action + query;
     }
 
     private void page(Context context) {
-        HeardView view =
-                view(context)
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        404,
-                                        "No transcript",
-                                        "Nothing was recorded here, or you deleted the transcript."));
+        HeardView view = view(context)
+                .orElseThrow(() ->
+                        new Refusal(404, "No transcript", "Nothing was recorded here, or you deleted the transcript."));
         house.show(
                 context,
                 "speaking/heard",
@@ -105,9 +98,7 @@ record HeardPages(House house, Recordings recordings) implements Routes {
     }
 
     private static List<Transcript> stored(Visit visit, String subject) {
-        return subject.matches("[a-z0-9:-]+")
-                ? visit.journal().transcripts().of(subject)
-                : List.of();
+        return subject.matches("[a-z0-9:-]+") ? visit.journal().transcripts().of(subject) : List.of();
     }
 
     private static List<Transcript> chosen(Context context, List<Transcript> all) {
@@ -142,22 +133,21 @@ record HeardPages(House house, Recordings recordings) implements Routes {
         return round.map(occasions::of)
                 .or(() -> Occasions.exercise(subject).map(id -> occasions.of(id, latest)))
                 .map(occasion -> Heard.of(occasion, chosen))
-                .map(heard ->
-                        new HeardView(
-                                heard.occasion().name(),
-                                address(subject, "", latest),
-                                heard.occasion().address(),
-                                address(subject, "/delete", latest),
-                                heard.occasion().isRehearsal(),
-                                progress,
-                                progress.isPresent() ? "" : trouble(chosen, heard),
-                                progress.isPresent() || heard.sentences().isEmpty()
-                                        ? Optional.empty()
-                                        : Optional.of(HeardView.Report.of(heard, embedder(heard))),
-                                all.reversed().stream()
-                                        .filter(each -> !chosen.contains(each))
-                                        .map(each -> link("", subject, each))
-                                        .toList()));
+                .map(heard -> new HeardView(
+                        heard.occasion().name(),
+                        address(subject, "", latest),
+                        heard.occasion().address(),
+                        address(subject, "/delete", latest),
+                        heard.occasion().isRehearsal(),
+                        progress,
+                        progress.isPresent() ? "" : trouble(chosen, heard),
+                        progress.isPresent() || heard.sentences().isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(HeardView.Report.of(heard, embedder(heard))),
+                        all.reversed().stream()
+                                .filter(each -> !chosen.contains(each))
+                                .map(each -> link("", subject, each))
+                                .toList()));
     }
 
     /// Only written stories need it.
@@ -172,17 +162,12 @@ record HeardPages(House house, Recordings recordings) implements Routes {
     }
 
     private static String trouble(List<Transcript> transcripts, Heard heard) {
-        String what =
-                has(transcripts, Transcript.State.DONE) ? "part of the recording" : "the recording";
+        String what = has(transcripts, Transcript.State.DONE) ? "part of the recording" : "the recording";
         if (has(transcripts, Transcript.State.FAILED)) {
-            return "Onsite couldn't transcribe "
-                    + what
-                    + ", and has deleted the sound. Its log says why.";
+            return "Onsite couldn't transcribe " + what + ", and has deleted the sound. Its log says why.";
         }
         if (has(transcripts, Transcript.State.OPEN)) {
-            return "Onsite was stopped before it could transcribe "
-                    + what
-                    + ", and the sound is gone.";
+            return "Onsite was stopped before it could transcribe " + what + ", and the sound is gone.";
         }
         return heard.sentences().isEmpty()
                 ? "Onsite heard no words. If you spoke, check which microphone your browser uses, and that it isn't muted."

@@ -57,11 +57,7 @@ public record HeardView(
     /// @param main what mattered most, if anything stands out
     /// @param spoken for how long, such as `1:22`
     public record Report(
-            Optional<Finding> main,
-            List<Finding> findings,
-            SoundChart chart,
-            List<Line> lines,
-            String spoken) {
+            Optional<Finding> main, List<Finding> findings, SoundChart chart, List<Line> lines, String spoken) {
 
         static Report of(Heard heard, Optional<Embedder> embedder) {
             List<Finding> findings = heard.findings(embedder);
@@ -93,25 +89,12 @@ public record HeardView(
 
     private static List<Line> transcript(Heard heard, List<Span> silent) {
         List<Line> lines = new ArrayList<>();
-        heard.occasion()
-                .events()
-                .forEach(event -> lines.add(new Line(event.at(), "event", event.text())));
-        heard.firstLines()
-                .forEach(at ->
-                        lines.add(new Line(at, "event", "You wrote your first line of code.")));
-        silent.forEach(time ->
-                lines.add(
-                        new Line(
-                                time.from(),
-                                "gap",
-                                Finding.length(time.length()) + " of silence")));
+        heard.occasion().events().forEach(event -> lines.add(new Line(event.at(), "event", event.text())));
+        heard.firstLines().forEach(at -> lines.add(new Line(at, "event", "You wrote your first line of code.")));
+        silent.forEach(time -> lines.add(new Line(time.from(), "gap", Finding.length(time.length()) + " of silence")));
         gaps(heard)
-                .forEach(time ->
-                        lines.add(
-                                new Line(
-                                        time.from(),
-                                        "event",
-                                        Finding.length(time.length()) + " weren't recorded.")));
+                .forEach(time -> lines.add(
+                        new Line(time.from(), "event", Finding.length(time.length()) + " weren't recorded.")));
         List<Long> breaks = lines.stream().map(Line::at).toList();
         long end = Long.MIN_VALUE;
         for (Said said : heard.sentences()) {

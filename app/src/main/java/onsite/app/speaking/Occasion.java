@@ -14,12 +14,7 @@ import onsite.listening.hearing.Span;
 /// @param isRehearsal whether it's one answer, outside of a round
 /// @param legs when its clock ran
 record Occasion(
-        String name,
-        String address,
-        boolean isRehearsal,
-        List<Leg> legs,
-        List<Part> parts,
-        List<Event> events) {
+        String name, String address, boolean isRehearsal, List<Leg> legs, List<Part> parts, List<Event> events) {
 
     /// @param time on the occasion's clock
     record Leg(Instant began, Span time) {}

@@ -41,13 +41,12 @@ import onsite.listening.hearing.Span;
 /// Reads an [Occasion] from a person's journal. A subject is the id of a round, or of a story or a
 /// question, such as `question:led-a-project`.
 record Occasions(House house, Visit visit) {
-    private static final Set<SessionLog.Kind> CLOCK =
-            Set.of(
-                    SessionLog.Kind.ROUND,
-                    SessionLog.Kind.PAUSED,
-                    SessionLog.Kind.RESUMED,
-                    SessionLog.Kind.ITEM,
-                    SessionLog.Kind.ENDED);
+    private static final Set<SessionLog.Kind> CLOCK = Set.of(
+            SessionLog.Kind.ROUND,
+            SessionLog.Kind.PAUSED,
+            SessionLog.Kind.RESUMED,
+            SessionLog.Kind.ITEM,
+            SessionLog.Kind.ENDED);
 
     Optional<RoundState> round(String subject) {
         return SessionId.of(subject)
@@ -74,7 +73,9 @@ record Occasions(House house, Visit visit) {
     }
 
     private String name(ExerciseId id) {
-        return story(id).map(Story::title).orElseGet(() -> visit.practice().exercises().name(id));
+        return story(id)
+                .map(Story::title)
+                .orElseGet(() -> visit.practice().exercises().name(id));
     }
 
     private Optional<Story> story(ExerciseId id) {
@@ -85,7 +86,8 @@ record Occasions(House house, Visit visit) {
 
     /// One rehearsal of a story or a question.
     Occasion of(ExerciseId id, Transcript told) {
-        var time = new Span(0, told.recorded().isEmpty() ? 0 : told.recorded().getLast().to());
+        var time = new Span(
+                0, told.recorded().isEmpty() ? 0 : told.recorded().getLast().to());
         return new Occasion(
                 name(id),
                 Exercises.address(id),
@@ -102,41 +104,36 @@ record Occasions(House house, Visit visit) {
         List<Leg> legs = new ArrayList<>();
         Map<Integer, List<Span>> times = new HashMap<>();
         for (int i = 0; i < turns.size(); i++) {
-            RoundState then = RoundState.of(log.subList(0, turns.get(i).seq() + 1)).orElseThrow();
+            RoundState then =
+                    RoundState.of(log.subList(0, turns.get(i).seq() + 1)).orElseThrow();
             Instant from = turns.get(i).at();
             Instant to = i + 1 < turns.size() ? turns.get(i + 1).at() : house.now();
             if (then.runningSince().isPresent() && to.isAfter(from)) {
-                var time =
-                        new Span(0, Duration.between(from, to).toMillis())
-                                .plus(then.used(from).toMillis());
+                var time = new Span(0, Duration.between(from, to).toMillis())
+                        .plus(then.used(from).toMillis());
                 legs.add(new Leg(from, time));
                 times.computeIfAbsent(then.item(), _ -> new ArrayList<>()).add(time);
             }
         }
-        List<Part> parts =
-                round.items().stream()
-                        .map(item ->
-                                new Part(
-                                        type(item),
-                                        name(item.plan().exercise()),
-                                        Span.joined(times.getOrDefault(item.index(), List.of()), 0),
-                                        Optional.empty()))
-                        .toList();
-        List<Event> events =
-                Stream.concat(
-                                log.stream().flatMap(event -> event(event, legs, parts).stream()),
-                                round.items().stream().flatMap(item -> inOwnRoom(item, legs)))
-                        .sorted(Comparator.comparingLong(Event::at))
-                        .toList();
+        List<Part> parts = round.items().stream()
+                .map(item -> new Part(
+                        type(item),
+                        name(item.plan().exercise()),
+                        Span.joined(times.getOrDefault(item.index(), List.of()), 0),
+                        Optional.empty()))
+                .toList();
+        List<Event> events = Stream.concat(
+                        log.stream().flatMap(event -> event(event, legs, parts).stream()),
+                        round.items().stream().flatMap(item -> inOwnRoom(item, legs)))
+                .sorted(Comparator.comparingLong(Event::at))
+                .toList();
         return new Occasion(name(round), round.address(), false, legs, parts, events);
     }
 
     private Occasion.Type type(RoundItem item) {
         ExerciseId id = item.plan().exercise();
         if (id.is(ExerciseId.PROBLEM)) {
-            return item.plan().type() == RoundType.CODING
-                    ? Occasion.Type.CODING
-                    : Occasion.Type.WORK;
+            return item.plan().type() == RoundType.CODING ? Occasion.Type.CODING : Occasion.Type.WORK;
         }
         if (id.is(ExerciseId.QUESTION)) {
             return answer(id);
@@ -145,12 +142,10 @@ record Occasions(House house, Visit visit) {
     }
 
     private Occasion.Type answer(ExerciseId id) {
-        boolean story =
-                id.is(Exercises.STORY)
-                        || Optional.ofNullable(
-                                        house.interview().questions().questions().get(id.slug()))
-                                .filter(Story::isAskedFor)
-                                .isPresent();
+        boolean story = id.is(Exercises.STORY)
+                || Optional.ofNullable(house.interview().questions().questions().get(id.slug()))
+                        .filter(Story::isAskedFor)
+                        .isPresent();
         return story ? Occasion.Type.STORY : Occasion.Type.ANSWER;
     }
 
@@ -162,30 +157,27 @@ record Occasions(House house, Visit visit) {
             case HINT -> Optional.of(new Event(at, "You got a hint.", ""));
             case PAUSED -> Optional.of(new Event(at, "You paused the round.", ""));
             case ITEM ->
-                    item < 0 || item >= parts.size()
-                            ? Optional.empty()
-                            : Optional.of(
-                                    new Event(
-                                            at,
-                                            "You turned to “" + parts.get(item).name() + "”.",
-                                            ""));
+                item < 0 || item >= parts.size()
+                        ? Optional.empty()
+                        : Optional.of(new Event(
+                                at, "You turned to “" + parts.get(item).name() + "”.", ""));
             case RUN -> Optional.of(judged(event, at, "You ran your tests", "A test run"));
-            case SUBMITTED ->
-                    Optional.of(judged(event, at, "You submitted your code", "A submission"));
+            case SUBMITTED -> Optional.of(judged(event, at, "You submitted your code", "A submission"));
             default -> Optional.empty();
         };
     }
 
     private Event judged(SessionLog.Event event, long at, String did, String what) {
-        Optional<Verdict> verdict =
-                SubmissionId.of(event.body().path("submission").asText())
-                        .flatMap(visit.journal().history()::find)
-                        .flatMap(StoredSubmission::judgement)
-                        .map(Judgement::verdict);
+        Optional<Verdict> verdict = SubmissionId.of(
+                        event.body().path("submission").asText())
+                .flatMap(visit.journal().history()::find)
+                .flatMap(StoredSubmission::judgement)
+                .map(Judgement::verdict);
         return new Event(
                 at,
                 did
-                        + verdict.map(it -> ": " + it.label().toLowerCase(Locale.ROOT)).orElse("")
+                        + verdict.map(it -> ": " + it.label().toLowerCase(Locale.ROOT))
+                                .orElse("")
                         + ".",
                 verdict.filter(it -> it != Verdict.ACCEPTED)
                         .map(_ -> what + " had just failed.")
@@ -198,10 +190,7 @@ record Occasions(House house, Visit visit) {
                 .flatMap(visit.journal().talks(Kind.DESIGN_INTERVIEW)::find)
                 .stream()
                 .flatMap(talk -> talk.said().stream())
-                .flatMap(act ->
-                        words(act)
-                                .map(text -> new Event(onClock(act.at(), legs), text, ""))
-                                .stream());
+                .flatMap(act -> words(act).map(text -> new Event(onClock(act.at(), legs), text, "")).stream());
     }
 
     private static Optional<String> words(TalkLog.Said act) {
@@ -218,10 +207,9 @@ record Occasions(House house, Visit visit) {
         return legs.reversed().stream()
                 .filter(leg -> !leg.began().isAfter(at))
                 .findFirst()
-                .map(leg ->
-                        Math.min(
-                                leg.time().to(),
-                                leg.time().from() + Duration.between(leg.began(), at).toMillis()))
+                .map(leg -> Math.min(
+                        leg.time().to(),
+                        leg.time().from() + Duration.between(leg.began(), at).toMillis()))
                 .orElse(0L);
     }
 }

@@ -35,12 +35,10 @@ public final class Recordings implements AutoCloseable {
     private final Path folder;
     private final Clock clock;
     private final List<Take> takes = new ArrayList<>();
-    private final ExecutorService transcribing =
-            Executors.newSingleThreadExecutor(
-                    Thread.ofPlatform().daemon().name("transcribing").factory());
-    private final ScheduledExecutorService watching =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("recordings").factory());
+    private final ExecutorService transcribing = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("transcribing").factory());
+    private final ScheduledExecutorService watching = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("recordings").factory());
 
     /// A moment of sound, and what the candidate did meanwhile.
     static final class Piece {
@@ -124,8 +122,7 @@ public final class Recordings implements AutoCloseable {
         return true;
     }
 
-    synchronized void begin(Journal journal, String subject, Hearing hearing, Piece piece)
-            throws IOException {
+    synchronized void begin(Journal journal, String subject, Hearing hearing, Piece piece) throws IOException {
         if (running(journal.person(), subject).isEmpty()) {
             var take = new Take(journal, subject, piece.at, hearing);
             takes.add(take);

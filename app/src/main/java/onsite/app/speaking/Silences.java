@@ -25,14 +25,10 @@ record Silences(Heard heard) {
         long least = heard.occasion().isRehearsal() ? IDLE_IN_STORY : IDLE;
         return heard.occasion().parts().stream()
                 .filter(part -> part.type() != Occasion.Type.ELSEWHERE)
-                .flatMap(part ->
-                        quiet(part)
-                                .flatMap(time -> time.without(heard.typed()).stream())
-                                .filter(time ->
-                                        time.length() >= least
-                                                && time.to()
-                                                        > part.times().getFirst().from()
-                                                                + reading(part, time)))
+                .flatMap(part -> quiet(part)
+                        .flatMap(time -> time.without(heard.typed()).stream())
+                        .filter(time -> time.length() >= least
+                                && time.to() > part.times().getFirst().from() + reading(part, time)))
                 .sorted(Comparator.comparingLong(Span::from))
                 .toList();
     }
@@ -55,7 +51,8 @@ record Silences(Heard heard) {
                     }
                     return voice.isEmpty()
                             ? Stream.empty()
-                            : Stream.of(new Span(voice.getFirst().from(), voice.getLast().to()));
+                            : Stream.of(new Span(
+                                    voice.getFirst().from(), voice.getLast().to()));
                 })
                 .flatMap(time -> time.clip(heard.recorded()).stream())
                 .flatMap(time -> time.without(heard.voice()).stream());
@@ -64,13 +61,10 @@ record Silences(Heard heard) {
     /// The longest ones.
     List<Finding> findings() {
         List<Span> idle = idle();
-        Stream<Span> wordless =
-                heard.occasion().parts().stream()
-                        .filter(part -> !part.isTalk())
-                        .flatMap(this::quiet)
-                        .filter(time ->
-                                time.length() >= WORDLESS
-                                        && 2 * Span.total(time.clip(idle)) < time.length());
+        Stream<Span> wordless = heard.occasion().parts().stream()
+                .filter(part -> !part.isTalk())
+                .flatMap(this::quiet)
+                .filter(time -> time.length() >= WORDLESS && 2 * Span.total(time.clip(idle)) < time.length());
         return Stream.concat(
                         longest(idle.stream()).map(this::idle),
                         longest(wordless).map(this::wordless))
@@ -91,32 +85,20 @@ record Silences(Heard heard) {
                     Finding.brief(time.length()),
                     Tone.LATE);
         }
-        Optional<Event> cause =
-                heard.occasion().events().stream()
-                        .filter(event ->
-                                new Span(Math.max(0, time.from() - JUST), time.from() + JUST / 4)
-                                        .contains(event.at()))
-                        .reduce((_, last) -> last);
+        Optional<Event> cause = heard.occasion().events().stream()
+                .filter(event -> new Span(Math.max(0, time.from() - JUST), time.from() + JUST / 4).contains(event.at()))
+                .reduce((_, last) -> last);
         String setback = cause.map(Event::setback).orElse("");
-        String before =
-                setback.isEmpty()
-                        ? cause.map(event -> "Right before: " + event.text())
-                                .orElseGet(() -> lastWords(time))
-                        : setback;
-        String advice =
-                setback.isEmpty()
-                        ? "It's fine to think, but say what you're thinking about."
-                        : "Say what you're checking, even if it's only a guess.";
+        String before = setback.isEmpty()
+                ? cause.map(event -> "Right before: " + event.text()).orElseGet(() -> lastWords(time))
+                : setback;
+        String advice = setback.isEmpty()
+                ? "It's fine to think, but say what you're thinking about."
+                : "Say what you're checking, even if it's only a guess.";
         return new Finding(
                 Optional.of(time.from()),
-                setback.isEmpty()
-                        ? "You went quiet for " + length
-                        : "You went quiet after your code failed",
-                ((setback.isEmpty()
-                                                ? "You didn't type, either. "
-                                                : "For "
-                                                        + length
-                                                        + ", you neither spoke nor typed. ")
+                setback.isEmpty() ? "You went quiet for " + length : "You went quiet after your code failed",
+                ((setback.isEmpty() ? "You didn't type, either. " : "For " + length + ", you neither spoke nor typed. ")
                                         + before)
                                 .strip()
                         + " "
@@ -127,8 +109,7 @@ record Silences(Heard heard) {
 
     private String lastWords(Span time) {
         return heard.sentences().stream()
-                .filter(said ->
-                        said.time().from() < time.from() && said.time().to() > time.from() - JUST)
+                .filter(said -> said.time().from() < time.from() && said.time().to() > time.from() - JUST)
                 .reduce((_, last) -> last)
                 .map(said -> "Your last words were " + Finding.quote(said.text()))
                 .orElse("");
@@ -138,9 +119,7 @@ record Silences(Heard heard) {
         boolean working = 4 * Span.total(time.clip(heard.typed())) > time.length();
         return new Finding(
                 Optional.of(time.from()),
-                (working ? "You worked for " : "You went ")
-                        + Finding.length(time.length())
-                        + " without a word",
+                (working ? "You worked for " : "You went ") + Finding.length(time.length()) + " without a word",
                 "Say what each step is for as you go, so your interviewer can follow.",
                 Finding.brief(time.length()),
                 Tone.LATE);

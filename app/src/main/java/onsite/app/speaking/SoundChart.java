@@ -31,15 +31,13 @@ public record SoundChart(
 
     static SoundChart of(Heard heard, List<Finding> findings, List<Span> silent) {
         long length = Math.max(1, heard.occasion().length());
-        List<Map.Entry<Long, String>> named =
-                Stream.concat(
-                                findings.stream()
-                                        .filter(each -> !each.mark().isEmpty())
-                                        .map(each ->
-                                                Map.entry(each.at().orElseThrow(), each.mark())),
-                                heard.firstLines().stream().map(at -> Map.entry(at, "Code")))
-                        .sorted(Comparator.comparing(Map.Entry::getKey))
-                        .toList();
+        List<Map.Entry<Long, String>> named = Stream.concat(
+                        findings.stream()
+                                .filter(each -> !each.mark().isEmpty())
+                                .map(each -> Map.entry(each.at().orElseThrow(), each.mark())),
+                        heard.firstLines().stream().map(at -> Map.entry(at, "Code")))
+                .sorted(Comparator.comparing(Map.Entry::getKey))
+                .toList();
         List<Double> taken = new ArrayList<>(); // how far each row is filled
         List<Mark> marks = new ArrayList<>();
         for (Map.Entry<Long, String> each : named) {
@@ -68,10 +66,9 @@ public record SoundChart(
 
     private static List<Bar> bars(List<Span> times, long length) {
         return Span.joined(times, length / 400).stream()
-                .map(time ->
-                        new Bar(
-                                percent((double) time.from() / length),
-                                percent(Math.max(0.002, (double) time.length() / length))))
+                .map(time -> new Bar(
+                        percent((double) time.from() / length),
+                        percent(Math.max(0.002, (double) time.length() / length))))
                 .toList();
     }
 

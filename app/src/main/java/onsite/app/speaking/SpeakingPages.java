@@ -68,14 +68,9 @@ public final class SpeakingPages implements Routes {
         List<String> marks = context.queryParams("mark");
         byte[] samples = Body.bytes(context, Body.BYTES_MAX);
         if (samples.length % Recording.BYTES_PER_MILLI != 0) {
-            throw new Refusal(
-                    422,
-                    "Not sound",
-                    "Send whole milliseconds of 16-bit samples, 16,000 per second.");
+            throw new Refusal(422, "Not sound", "Send whole milliseconds of 16-bit samples, 16,000 per second.");
         }
-        var piece =
-                new Recordings.Piece(
-                        at(context), samples, marks.contains("typed"), marks.contains("code"));
+        var piece = new Recordings.Piece(at(context), samples, marks.contains("typed"), marks.contains("code"));
         if (marks.contains("fresh")) {
             recordings.complete(person, subject);
         }
@@ -85,10 +80,7 @@ public final class SpeakingPages implements Routes {
                 recordings.begin(visit.journal(), subject, hearing(visit, subject), piece);
             }
         } catch (IOException e) {
-            throw new Refusal(
-                    507,
-                    "Can't record",
-                    "Onsite can't store the recording: " + e.getMessage() + ".");
+            throw new Refusal(507, "Can't record", "Onsite can't store the recording: " + e.getMessage() + ".");
         }
         if (marks.contains("last")) {
             recordings.complete(person, subject);
@@ -101,11 +93,10 @@ public final class SpeakingPages implements Routes {
                 .filter(text -> text.matches("\\d{1,15}"))
                 .map(text -> Instant.ofEpochMilli(Long.parseLong(text)))
                 .filter(at -> Duration.between(at, house.now()).abs().compareTo(AGE_MAX) < 0)
-                .orElseThrow(() ->
-                        new Refusal(
-                                422,
-                                "Wrong time",
-                                "This sound isn't from the last two minutes, so the recording has stopped."));
+                .orElseThrow(() -> new Refusal(
+                        422,
+                        "Wrong time",
+                        "This sound isn't from the last two minutes, so the recording has stopped."));
     }
 
     /// @throws Refusal unless a recording about the subject may begin
@@ -115,33 +106,20 @@ public final class SpeakingPages implements Routes {
                 && Occasions.exercise(subject)
                         .flatMap(visit.practice().exercises()::find)
                         .isEmpty()) {
-            throw new Refusal(
-                    404, "Nothing to record", "There's no round, story or question with this id.");
+            throw new Refusal(404, "Nothing to record", "There's no round, story or question with this id.");
         }
         if (round.filter(it -> it.runningSince().isEmpty()).isPresent()) {
-            throw new Refusal(
-                    409,
-                    "Not running",
-                    "The round is paused or over, so the recording has stopped.");
+            throw new Refusal(409, "Not running", "The round is paused or over, so the recording has stopped.");
         }
-        if (round.filter(
-                        it ->
-                                it.used(house.now())
-                                                .minusMinutes(it.plan().minutes())
-                                                .compareTo(OVERTIME_MAX)
-                                        > 0)
+        if (round.filter(it ->
+                        it.used(house.now()).minusMinutes(it.plan().minutes()).compareTo(OVERTIME_MAX) > 0)
                 .isPresent()) {
             throw new Refusal(
-                    409,
-                    "Long over",
-                    "The round is more than an hour over its time, so Onsite doesn't record it.");
+                    409, "Long over", "The round is more than an hour over its time, so Onsite doesn't record it.");
         }
         return model(house)
                 .map(Hearing::new)
                 .orElseThrow(() ->
-                        new Refusal(
-                                409,
-                                "No model",
-                                "Recording needs the speech model. You can get it in Setup."));
+                        new Refusal(409, "No model", "Recording needs the speech model. You can get it in Setup."));
     }
 }

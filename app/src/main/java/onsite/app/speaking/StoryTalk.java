@@ -23,15 +23,15 @@ record StoryTalk(Heard heard, Occasion.Part part, Optional<Embedder> embedder) {
     private static final long LONGEST = 210_000;
     private static final double ALIKE = 0.45;
     private static final Pattern SENTENCES = Pattern.compile("(?<=[.?!])\\s+|\\R+");
-    private static final Pattern STEM =
-            Pattern.compile(
-                    "\\b(?!that|this|with|were|have|they|from|then|them|when|what|ther|thei|abou|afte)[a-z]{4}|\\d+");
+    private static final Pattern STEM = Pattern.compile(
+            "\\b(?!that|this|with|were|have|they|from|then|them|when|what|ther|thei|abou|afte)[a-z]{4}|\\d+");
 
     List<Finding> findings() {
         List<Said> said = heard.sentences(part);
         List<Finding> findings = new ArrayList<>();
         if (!said.isEmpty()) {
-            findings.add(length(said.getFirst().time().from(), said.getLast().time().to()));
+            findings.add(
+                    length(said.getFirst().time().from(), said.getLast().time().to()));
             if (part.type() == Occasion.Type.STORY) {
                 findings.add(result(said));
             }
@@ -45,32 +45,26 @@ record StoryTalk(Heard heard, Occasion.Part part, Optional<Embedder> embedder) {
         boolean story = part.type() == Occasion.Type.STORY && heard.covers(part.times());
         boolean brief = story && length < SHORTEST;
         boolean wordy = story && length > LONGEST && heard.occasion().isRehearsal();
-        String advice =
-                brief
-                        ? " A story usually takes two to three minutes. Say more about what you did."
-                        : wordy
-                                ? " Aim for two to three minutes, and leave the details for follow-up questions."
-                                : "";
+        String advice = brief
+                ? " A story usually takes two to three minutes. Say more about what you did."
+                : wordy ? " Aim for two to three minutes, and leave the details for follow-up questions." : "";
         return new Finding(
                 Optional.of(from),
-                brief
-                        ? "Your story was short"
-                        : wordy ? "Your story ran long" : "You began your answer",
+                brief ? "Your story was short" : wordy ? "Your story ran long" : "You began your answer",
                 "It took " + Finding.clock(length) + " from your first word to your last." + advice,
                 Finding.clock(length),
                 brief || wordy ? Tone.LATE : Tone.PLAIN);
     }
 
     private Finding result(List<Said> said) {
-        String written = part.story().map(story -> story.part(Part.RESULT).strip()).orElse("");
+        String written =
+                part.story().map(story -> story.part(Part.RESULT).strip()).orElse("");
         // The result's words also occur in the situation, which comes first.
         List<Said> later = said.subList(Math.min(said.size() / 2, 5), said.size());
-        Optional<Said> told =
-                part.story()
-                        .flatMap(story ->
-                                later.stream()
-                                        .filter(each -> isResult(each.text(), story))
-                                        .findFirst());
+        Optional<Said> told = part.story()
+                .flatMap(story -> later.stream()
+                        .filter(each -> isResult(each.text(), story))
+                        .findFirst());
         if (told.isPresent()) {
             return Finding.quoting(
                             told.get(),
@@ -84,46 +78,38 @@ record StoryTalk(Heard heard, Occasion.Part part, Optional<Embedder> embedder) {
         return later.stream()
                 .filter(each -> Cues.isOutcome(each.text()))
                 .reduce((_, last) -> last)
-                .map(each ->
-                        Finding.quoting(
-                                        each,
-                                        "This sounds like your result",
-                                        yours.strip(),
-                                        "said",
-                                        Tone.PLAIN)
-                                .marked("Result"))
-                .orElseGet(() ->
-                        heard.missing(
-                                part,
-                                "Onsite heard no result",
-                                "You ended with "
-                                        + Finding.quote(said.getLast().text())
-                                        + (yours.isEmpty()
-                                                ? " Finish with what changed, and a number if you have one."
-                                                : yours)));
+                .map(each -> Finding.quoting(each, "This sounds like your result", yours.strip(), "said", Tone.PLAIN)
+                        .marked("Result"))
+                .orElseGet(() -> heard.missing(
+                        part,
+                        "Onsite heard no result",
+                        "You ended with "
+                                + Finding.quote(said.getLast().text())
+                                + (yours.isEmpty()
+                                        ? " Finish with what changed, and a number if you have one."
+                                        : yours)));
     }
 
     /// Whether a sentence is like the written result, and less like the rest of the story.
     private boolean isResult(String sentence, Story story) {
         List<String> result = sentences(story.part(Part.RESULT)).toList();
-        List<String> rest =
-                Stream.of(Part.SITUATION, Part.TASK, Part.ACTION)
-                        .map(story::part)
-                        .flatMap(StoryTalk::sentences)
-                        .toList();
+        List<String> rest = Stream.of(Part.SITUATION, Part.TASK, Part.ACTION)
+                .map(story::part)
+                .flatMap(StoryTalk::sentences)
+                .toList();
         Set<String> elsewhere = stems(String.join(" ", rest));
         Set<String> spoken = stems(sentence);
         for (String each : result) {
-            List<String> own =
-                    stems(each).stream().filter(stem -> !elsewhere.contains(stem)).toList();
+            List<String> own = stems(each).stream()
+                    .filter(stem -> !elsewhere.contains(stem))
+                    .toList();
             long shared = own.stream().filter(spoken::contains).count();
             if (shared >= 2 && 2 * shared >= own.size()) {
                 return true;
             }
         }
         return embedder.filter(model ->
-                        closest(model, sentence, result)
-                                > Math.max(ALIKE, closest(model, sentence, rest) + 0.1))
+                        closest(model, sentence, result) > Math.max(ALIKE, closest(model, sentence, rest) + 0.1))
                 .isPresent();
     }
 

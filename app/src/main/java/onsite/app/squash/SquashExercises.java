@@ -77,9 +77,7 @@ public final class SquashExercises implements Feature {
         for (Squash squash : read.all()) {
             var check = new SquashCheck(squash, shared::workshop);
             ExerciseCheck.Run run = _ -> new Found(check.mistakes(), List.of(check.contents()));
-            checks.add(
-                    ExerciseCheck.of(
-                            squash.id(), content.root(), Squashes.FOLDER, getClass(), run));
+            checks.add(ExerciseCheck.of(squash.id(), content.root(), Squashes.FOLDER, getClass(), run));
         }
         ExerciseCheck.unreadable(Squashes.FOLDER, read.diagnostics()).ifPresent(checks::add);
         return checks;
@@ -96,7 +94,8 @@ public final class SquashExercises implements Feature {
         return new Known(
                 read,
                 read.all().stream()
-                        .map(squash -> exercise(squash).with(teaser(content, squash).teaser()))
+                        .map(squash ->
+                                exercise(squash).with(teaser(content, squash).teaser()))
                         .toList());
     }
 

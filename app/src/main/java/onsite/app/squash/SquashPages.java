@@ -39,9 +39,8 @@ final class SquashPages implements Routes {
     private static final Duration ROUND_MAX = Duration.ofHours(3);
 
     private static final int RECENT_ROUNDS = 10;
-    private static final Html ADVICE =
-            Markdown.render(
-                    "Reproduce the bug first: write a test in `tests.txt` that fails. When you submit, hidden tests check the report and all the rules.");
+    private static final Html ADVICE = Markdown.render(
+            "Reproduce the bug first: write a test in `tests.txt` that fails. When you submit, hidden tests check the report and all the rules.");
     private static final Html AFTER_THE_ROUND =
             Markdown.render("You can read the solution when your mock round is over.");
 
@@ -77,28 +76,24 @@ final class SquashPages implements Routes {
         EditorCode code = code(squash, attempt);
         boolean solved = visit.practice().now().isDone(squash.id());
         InterviewLog.Revealed revealed = revealed(visit, squash);
-        EditorView.Solution solution =
-                round.isPresent()
-                        ? new EditorView.Solution.Open(AFTER_THE_ROUND)
-                        : solved || revealed.editorial()
-                                ? new EditorView.Solution.Open(part("solution", view))
-                                : new EditorView.Solution.Closed(address + "/solution");
+        EditorView.Solution solution = round.isPresent()
+                ? new EditorView.Solution.Open(AFTER_THE_ROUND)
+                : solved || revealed.editorial()
+                        ? new EditorView.Solution.Open(part("solution", view))
+                        : new EditorView.Solution.Closed(address + "/solution");
         var files = new EditorView.Files.Project(view.firstFile(), Squash.TESTS);
-        var editor =
-                new EditorView(
-                        squash.id(),
-                        address,
-                        solved,
-                        part("statement", view),
-                        Optional.of(interview(squash, revealed)),
-                        solution,
-                        new EditorView.Code(List.of(code), code.language(), files, true, Html.NONE),
-                        new EditorView.Result(
-                                attempt.lastRun(1).map(run -> report(visit, run)), ADVICE, "tests"),
-                        List.of(
-                                new EditorView.Tab(
-                                        "input", "Your input", part("input", view), false),
-                                Changes.tab(house, code)));
+        var editor = new EditorView(
+                squash.id(),
+                address,
+                solved,
+                part("statement", view),
+                Optional.of(interview(squash, revealed)),
+                solution,
+                new EditorView.Code(List.of(code), code.language(), files, true, Html.NONE),
+                new EditorView.Result(attempt.lastRun(1).map(run -> report(visit, run)), ADVICE, "tests"),
+                List.of(
+                        new EditorView.Tab("input", "Your input", part("input", view), false),
+                        Changes.tab(house, code)));
         EditorPage.show(house, visit, context, editor);
     }
 
@@ -115,9 +110,8 @@ final class SquashPages implements Routes {
                 .limit(RECENT_ROUNDS)
                 .flatMap(events -> RoundState.of(events).stream())
                 .filter(round -> !round.ended())
-                .filter(round ->
-                        round.plan().items().stream()
-                                .anyMatch(item -> item.exercise().equals(squash.id())))
+                .filter(round -> round.plan().items().stream()
+                        .anyMatch(item -> item.exercise().equals(squash.id())))
                 .map(RoundState::startedAt)
                 .filter(start -> start.plus(ROUND_MAX).isAfter(house.now()))
                 .findFirst();
@@ -134,8 +128,7 @@ final class SquashPages implements Routes {
                 List.of(),
                 hints.stream().limit(shown).map(Markdown::render).toList(),
                 hints.size(),
-                Optional.of(Exercises.address(squash.id()) + "/hints/" + shown)
-                        .filter(_ -> shown < hints.size()),
+                Optional.of(Exercises.address(squash.id()) + "/hints/" + shown).filter(_ -> shown < hints.size()),
                 List.of(),
                 Optional.empty());
     }
@@ -158,37 +151,29 @@ final class SquashPages implements Routes {
         Squash squash = squash(visit, context);
         StoredSubmission stored = visit.lookup().submission(context);
         if (!stored.submission().exercise().equals(squash.id())) {
-            throw new Refusal(
-                    404, "No such submission", "This program has no submission at this address.");
+            throw new Refusal(404, "No such submission", "This program has no submission at this address.");
         }
-        SubmissionView.show(
-                house, context, stored, Exercises.address(squash.id()), report(visit, stored));
+        SubmissionView.show(house, context, stored, Exercises.address(squash.id()), report(visit, stored));
     }
 
     private void hint(Context context) {
         Visit visit = house.visit(context);
         Squash squash = squash(visit, context);
-        int index =
-                IntStream.range(0, squash.about().hints().size())
-                        .filter(each -> String.valueOf(each).equals(context.pathParam("index")))
-                        .findFirst()
-                        .orElseThrow(() -> new Refusal(404, "Not found", "There's no such hint."));
+        int index = IntStream.range(0, squash.about().hints().size())
+                .filter(each -> String.valueOf(each).equals(context.pathParam("index")))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(404, "Not found", "There's no such hint."));
         if (index > revealed(visit, squash).hints().size()) {
-            throw new Refusal(
-                    409, "Too early", "Hints come one at a time. Open the previous one first.");
+            throw new Refusal(409, "Too early", "Hints come one at a time. Open the previous one first.");
         }
-        visit.journal()
-                .interviews()
-                .record(InterviewLog.name(squash.id()), Help.HINT, index, house.now());
+        visit.journal().interviews().record(InterviewLog.name(squash.id()), Help.HINT, index, house.now());
         context.redirect(Exercises.address(squash.id()) + "#interview", HttpStatus.SEE_OTHER);
     }
 
     private void reveal(Context context) {
         Visit visit = house.visit(context);
         Squash squash = squash(visit, context);
-        visit.journal()
-                .interviews()
-                .record(InterviewLog.name(squash.id()), Help.EDITORIAL, 0, house.now());
+        visit.journal().interviews().record(InterviewLog.name(squash.id()), Help.EDITORIAL, 0, house.now());
         context.redirect(Exercises.address(squash.id()) + "#solution", HttpStatus.SEE_OTHER);
     }
 }

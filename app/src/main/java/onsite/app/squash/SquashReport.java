@@ -47,11 +47,11 @@ public record SquashReport(
     }
 
     /// @param next asked only after a success
-    static SquashReport of(
-            StoredSubmission stored, boolean awaited, Supplier<Optional<NextStep>> next) {
+    static SquashReport of(StoredSubmission stored, boolean awaited, Supplier<Optional<NextStep>> next) {
         Optional<Judgement> judged = stored.judgement();
         boolean all = stored.counts();
-        boolean accepted = judged.filter(each -> each.verdict() == Verdict.ACCEPTED).isPresent();
+        boolean accepted =
+                judged.filter(each -> each.verdict() == Verdict.ACCEPTED).isPresent();
         return new SquashReport(
                 stored.id().text(),
                 Exercises.address(stored.submission().exercise()),
@@ -59,7 +59,8 @@ public record SquashReport(
                 all ? "all" : stored.scope() instanceof Scope.Samples ? "samples" : "custom",
                 judged.map(each -> all ? VerdictSign.of(each) : signOfRun(each)),
                 judged.isEmpty() && awaited,
-                judged.map(each -> all ? Gist.passed(each, "test") : gistOfRun(each)).orElse(""),
+                judged.map(each -> all ? Gist.passed(each, "test") : gistOfRun(each))
+                        .orElse(""),
                 judged.map(MessageView::of).orElse(List.of()),
                 judged.map(each -> finding(each, all)).orElse(""),
                 judged.map(SquashReport::tests).orElse(List.of()),
@@ -102,14 +103,12 @@ public record SquashReport(
         if (test.isEmpty()) {
             return Legible.of(message);
         }
-        boolean shown =
-                judgement.testsPassed() == 0
-                        && judgement.cases().stream().anyMatch(each -> each.name().equals(test));
+        boolean shown = judgement.testsPassed() == 0
+                && judgement.cases().stream().anyMatch(each -> each.name().equals(test));
         return all
-                ? Legible.of(
-                        "%s fails: “%s”. %s"
-                                .formatted(shown ? "The example" : "A hidden test", test, message)
-                                .strip())
+                ? Legible.of("%s fails: “%s”. %s"
+                        .formatted(shown ? "The example" : "A hidden test", test, message)
+                        .strip())
                 : "";
     }
 
@@ -119,19 +118,14 @@ public record SquashReport(
         for (CaseResult test : judgement.cases()) {
             boolean failed = test.verdict() != Verdict.ACCEPTED;
             boolean onlyRan = !failed && test.expected().isEmpty();
-            tests.add(
-                    new ResultView.Case(
-                            test.name(),
-                            onlyRan
-                                    ? RAN
-                                    : failed
-                                            ? VerdictSign.of(test.verdict())
-                                            : VerdictSign.of(test.verdict(), "Passed"),
-                            onlyRan || (failed && !failedBefore),
-                            "",
-                            Optional.of(evidence(test, tests.size())),
-                            Legible.of(test.message()),
-                            Legible.of(test.printed())));
+            tests.add(new ResultView.Case(
+                    test.name(),
+                    onlyRan ? RAN : failed ? VerdictSign.of(test.verdict()) : VerdictSign.of(test.verdict(), "Passed"),
+                    onlyRan || (failed && !failedBefore),
+                    "",
+                    Optional.of(evidence(test, tests.size())),
+                    Legible.of(test.message()),
+                    Legible.of(test.printed())));
             failedBefore |= failed;
         }
         return tests;
@@ -139,8 +133,7 @@ public record SquashReport(
 
     private static ResultView.Evidence evidence(CaseResult test, int index) {
         String output = Legible.of(test.actual().orElse(""));
-        Optional<Marked.Pair> pair =
-                test.expected().map(expected -> Marked.Pair.of(Legible.of(expected), output));
+        Optional<Marked.Pair> pair = test.expected().map(expected -> Marked.Pair.of(Legible.of(expected), output));
         String input = test.input().orElse("");
         return new ResultView.Evidence(
                 "case-input-" + index,

@@ -61,12 +61,11 @@ record SquashText(Squash squash) implements InTerminal {
     @Override
     public List<String> lines(Judgement judgement, Paint paint) {
         var lines = new ArrayList<String>();
-        String verdict =
-                switch (judgement.verdict()) {
-                    case ACCEPTED -> paint.good("✓ " + judgement.label());
-                    case JUDGE_ERROR -> paint.warning("? " + judgement.label());
-                    default -> paint.bad("✗ " + judgement.label());
-                };
+        String verdict = switch (judgement.verdict()) {
+            case ACCEPTED -> paint.good("✓ " + judgement.label());
+            case JUDGE_ERROR -> paint.warning("? " + judgement.label());
+            default -> paint.bad("✗ " + judgement.label());
+        };
         lines.add(verdict + "   " + name());
         paragraph(Gist.passed(judgement, "test"), lines);
         paragraph(SquashReport.finding(judgement, true), lines);

@@ -32,11 +32,10 @@ public record SquashView(Squash squash) {
     public List<Repair> repairs(boolean right) {
         return squash.repairs().stream()
                 .filter(repair -> repair.right() == right)
-                .map(repair ->
-                        new Repair(
-                                repair.about(),
-                                Changes.between(
-                                        squash.program().files(), repair.program().files())))
+                .map(repair -> new Repair(
+                        repair.about(),
+                        Changes.between(
+                                squash.program().files(), repair.program().files())))
                 .toList();
     }
 

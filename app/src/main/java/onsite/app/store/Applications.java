@@ -57,7 +57,8 @@ public final class Applications {
 
         /// Ignores numbers that don't fit the dates, because people edit exports.
         private List<Integer> numbers() {
-            return events.map(all -> all.stream().filter(Objects::nonNull).distinct().toList())
+            return events.map(all ->
+                            all.stream().filter(Objects::nonNull).distinct().toList())
                     .filter(all -> all.size() == after.dates().size())
                     .orElseGet(() -> EventNumbers.byPosition(after));
         }
@@ -81,11 +82,9 @@ public final class Applications {
         Map<SubmissionId, List<Entered>> entered = new LinkedHashMap<>();
         changes.current().stream()
                 .sorted(Comparator.comparing(entry -> entry.body().at()))
-                .forEach(entry ->
-                        SubmissionId.of(application(entry.id()))
-                                .ifPresent(id ->
-                                        entered.computeIfAbsent(id, _ -> new ArrayList<>())
-                                                .add(entry.body())));
+                .forEach(entry -> SubmissionId.of(application(entry.id()))
+                        .ifPresent(id -> entered.computeIfAbsent(id, _ -> new ArrayList<>())
+                                .add(entry.body())));
         return entered;
     }
 
@@ -98,8 +97,7 @@ public final class Applications {
 
     /// The same board until something changes, so that pages share its follow-ups.
     public Board board(ZoneId zone, LocalDate today) {
-        return changes.kept(List.of(zone, "board"), Memo<Board>::new)
-                .get(today, () -> new Board(all(zone), today));
+        return changes.kept(List.of(zone, "board"), Memo<Board>::new).get(today, () -> new Board(all(zone), today));
     }
 
     /// Grows with every change to any application, and with every undo.
@@ -135,23 +133,19 @@ public final class Applications {
     public void add(SubmissionId id, Application after, Optional<Letter> sent, Instant now) {
         store.together(() -> {
             Optional<Entered> last =
-                    changes.current(id.text() + "/").stream()
-                            .map(Entry::body)
-                            .max(Comparator.comparing(Entered::at));
+                    changes.current(id.text() + "/").stream().map(Entry::body).max(Comparator.comparing(Entered::at));
             // Changes keep their order even if the clock was set back.
-            Instant at =
-                    last.map(each -> each.at().plusMillis(1)).filter(now::isBefore).orElse(now);
+            Instant at = last.map(each -> each.at().plusMillis(1))
+                    .filter(now::isBefore)
+                    .orElse(now);
             Optional<List<Integer>> events =
-                    last.map(each ->
-                            EventNumbers.after(
-                                    each.after().dates(), each.numbers(), after.dates()));
+                    last.map(each -> EventNumbers.after(each.after().dates(), each.numbers(), after.dates()));
             changes.put(id(id, at), new Entered(after, sent, at, Optional.empty(), events), at);
         });
     }
 
     /// Adds an application that the person sent on some day.
-    public void begin(
-            SubmissionId id, Application application, Optional<LocalDate> on, Instant now) {
+    public void begin(SubmissionId id, Application application, Optional<LocalDate> on, Instant now) {
         changes.put(id(id, now), new Entered(application, Optional.empty(), now, on), now);
     }
 
@@ -177,21 +171,17 @@ public final class Applications {
     /// @param key is equal for two applications for the same job
     /// @return those that it added
     public List<Listed> addMissing(
-            List<Listed> all,
-            Function<Application, String> key,
-            ZoneId zone,
-            Instant now,
-            RandomGenerator random) {
+            List<Listed> all, Function<Application, String> key, ZoneId zone, Instant now, RandomGenerator random) {
         Set<String> addedMeanwhile = new HashSet<>();
-        var batches =
-                new Batches(
-                        store, person, row -> after(row).map(key).ifPresent(addedMeanwhile::add));
+        var batches = new Batches(store, person, row -> after(row).map(key).ifPresent(addedMeanwhile::add));
         List<Listed> added = new ArrayList<>();
         for (Listed each : missing(all, key, zone)) {
             String name = key.apply(each.application());
             List<Row> rows = rows(SubmissionId.next(now, random), each, now);
             batches.add(
-                    rows.stream().mapToInt(row -> String.valueOf(row.body()).length()).sum(),
+                    rows.stream()
+                            .mapToInt(row -> String.valueOf(row.body()).length())
+                            .sum(),
                     (_, statements) -> {
                         if (!addedMeanwhile.contains(name)) {
                             rows.forEach(row -> batches.insert(statements, row));
@@ -210,7 +200,9 @@ public final class Applications {
         Map<String, List<LocalDate>> stored = new HashMap<>();
         Function<Application, List<LocalDate>> dates =
                 job -> stored.computeIfAbsent(key.apply(job), _ -> new ArrayList<>());
-        all(zone).forEach(each -> dates.apply(each.now()).add(each.changes().getFirst().on()));
+        all(zone)
+                .forEach(each ->
+                        dates.apply(each.now()).add(each.changes().getFirst().on()));
         List<Listed> unmatched = new ArrayList<>();
         for (Listed each : all) {
             if (!dates.apply(each.application()).remove(each.on())) {
@@ -254,16 +246,10 @@ public final class Applications {
     public void date(SubmissionId id, Instant change, LocalDate on, Instant now) {
         changes.find(id(id, change))
                 .map(Entry::body)
-                .ifPresent(each ->
-                        changes.put(
-                                id(id, change),
-                                new Entered(
-                                        each.after(),
-                                        each.sent(),
-                                        change,
-                                        Optional.of(on),
-                                        each.events()),
-                                now));
+                .ifPresent(each -> changes.put(
+                        id(id, change),
+                        new Entered(each.after(), each.sent(), change, Optional.of(on), each.events()),
+                        now));
     }
 
     /// Takes a change back. Nothing happens if it was already undone.

@@ -41,10 +41,7 @@ import org.slf4j.LoggerFactory;
 /// `version` is the version of the tables.
 public final class Archive {
     public static final SizeLimit SIZE =
-            new SizeLimit(
-                    2000,
-                    "an export",
-                    "To move this much, use ./onsite backup and ./onsite restore.");
+            new SizeLimit(2000, "an export", "To move this much, use ./onsite backup and ./onsite restore.");
 
     static final String FORMAT = "onsite-export";
 
@@ -52,22 +49,20 @@ public final class Archive {
     private static final int TEXT_CHARACTERS_MAX = 8 << 20;
 
     private static final Logger log = LoggerFactory.getLogger(Archive.class);
-    private static final ObjectMapper JSON =
-            JsonMapper.builder()
-                    .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
-                    .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    // so that a number stays as it was written
-                    .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-                    .build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            // so that a number stays as it was written
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
 
     static {
         JSON.getFactory()
-                .setStreamReadConstraints(
-                        StreamReadConstraints.builder()
-                                .maxStringLength(TEXT_CHARACTERS_MAX)
-                                .build());
+                .setStreamReadConstraints(StreamReadConstraints.builder()
+                        .maxStringLength(TEXT_CHARACTERS_MAX)
+                        .build());
     }
 
     private final Store store;
@@ -77,8 +72,7 @@ public final class Archive {
     /// @param journal of the person whose data it is
     /// @param complaint returns what is wrong with an event of a session, because the store doesn't
     ///   know what events mean
-    public Archive(
-            Store store, Journal journal, Function<SessionLog.Event, Optional<String>> complaint) {
+    public Archive(Store store, Journal journal, Function<SessionLog.Event, Optional<String>> complaint) {
         this.store = store;
         this.journal = journal;
         this.complaint = complaint;
@@ -91,11 +85,10 @@ public final class Archive {
     /// @param at the time to record in the export
     public void write(OutputStream out, Instant at) throws IOException {
         try (JsonGenerator json = JSON.getFactory().createGenerator(out)) {
-            Function<Handle, Instant> writing =
-                    handle -> {
-                        write(handle, json, at);
-                        return at;
-                    };
+            Function<Handle, Instant> writing = handle -> {
+                write(handle, json, at);
+                return at;
+            };
             store.exports().inTurn(() -> store.snapshot(writing));
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -127,11 +120,7 @@ public final class Archive {
 
     /// @return whether the row is undamaged
     private static boolean write(
-            ArchivePart part,
-            RowView row,
-            ArchiveCheck check,
-            MachinePaths paths,
-            JsonGenerator json) {
+            ArchivePart part, RowView row, ArchiveCheck check, MachinePaths paths, JsonGenerator json) {
         Optional<String> damage = check.damage(part, row);
         if (damage.isPresent()) {
             log.warn("left a damaged row of {} out of an export: {}", part.name(), damage.get());
@@ -148,9 +137,7 @@ public final class Archive {
                         json.writeRawValue(
                                 switch (column) {
                                     case "judgement" -> paths.outOfJudgement(text);
-                                    case "body" ->
-                                            MachinePaths.outOfEntry(
-                                                    row.getColumn("kind", String.class), text);
+                                    case "body" -> MachinePaths.outOfEntry(row.getColumn("kind", String.class), text);
                                     default -> text;
                                 });
                     } else {
@@ -178,17 +165,12 @@ public final class Archive {
     ///
     /// @param replace where they chose the document's version
     /// @throws StoreException also if it's larger than [#SIZE]
-    public Imported read(InputStream in, String name, Predicate<Difference> replace, Instant now)
-            throws IOException {
+    public Imported read(InputStream in, String name, Predicate<Difference> replace, Instant now) throws IOException {
         return read(in, name, replace, now, Optional.of(SIZE));
     }
 
     private Imported read(
-            InputStream in,
-            String name,
-            Predicate<Difference> replace,
-            Instant now,
-            Optional<SizeLimit> limit)
+            InputStream in, String name, Predicate<Difference> replace, Instant now, Optional<SizeLimit> limit)
             throws IOException {
         // The document is read several times, and must not change in between.
         Path copy = Files.createTempFile("onsite-import", ".json");
@@ -226,8 +208,7 @@ public final class Archive {
         }
     }
 
-    private Imported readCopy(
-            Path path, RandomAccessFile file, String name, Predicate<Difference> take, Instant now)
+    private Imported readCopy(Path path, RandomAccessFile file, String name, Predicate<Difference> take, Instant now)
             throws IOException {
         try {
             return read(path, Optional.of(new JudgementSpans(file)), name, take, now);
@@ -237,11 +218,7 @@ public final class Archive {
     }
 
     private Imported read(
-            Path file,
-            Optional<JudgementSpans> spans,
-            String name,
-            Predicate<Difference> replace,
-            Instant now)
+            Path file, Optional<JudgementSpans> spans, String name, Predicate<Difference> replace, Instant now)
             throws IOException {
         try (var reader = new ArchiveReader(name, new ArchiveCheck(complaint), spans)) {
             // The version can come last, so the document is read twice.

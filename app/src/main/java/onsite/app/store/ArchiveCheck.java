@@ -47,9 +47,7 @@ final class ArchiveCheck {
         SessionLog.Happened happened = Kind.SESSION.read(row.getColumn("body", String.class));
         int seq = events.getOrDefault(session, 0);
         Optional<String> wrong =
-                complaint.apply(
-                        new SessionLog.Event(
-                                session, seq, happened.kind(), happened.body(), Instant.EPOCH));
+                complaint.apply(new SessionLog.Event(session, seq, happened.kind(), happened.body(), Instant.EPOCH));
         if (wrong.isEmpty()) {
             events.put(session, seq + 1);
         }

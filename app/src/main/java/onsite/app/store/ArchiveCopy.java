@@ -54,8 +54,7 @@ final class ArchiveCopy {
         // Nobody here has asked for a verdict or an explanation.
         copy(
                 "submissions",
-                "select id, exercise, language, files, stated_time, scope, inputs, at"
-                        + " from submissions order by n",
+                "select id, exercise, language, files, stated_time, scope, inputs, at" + " from submissions order by n",
                 "insert into submissions"
                         + " (person, id, exercise, language, files, stated_time, scope, inputs, at, owed)"
                         + " values ("
@@ -82,19 +81,13 @@ final class ArchiveCopy {
         return new Imported(added, replaced, overtaken, differences);
     }
 
-    private void copy(
-            String name,
-            String query,
-            String insertion,
-            Consumer<List<@Nullable Object>> complete) {
-        each(
-                query,
-                row -> {
-                    complete.accept(row);
-                    int size = row.stream().mapToInt(each -> String.valueOf(each).length()).sum();
-                    batches.add(
-                            size, (_, statements) -> count(name, statements.run(insertion, row)));
-                });
+    private void copy(String name, String query, String insertion, Consumer<List<@Nullable Object>> complete) {
+        each(query, row -> {
+            complete.accept(row);
+            int size =
+                    row.stream().mapToInt(each -> String.valueOf(each).length()).sum();
+            batches.add(size, (_, statements) -> count(name, statements.run(insertion, row)));
+        });
     }
 
     private void each(String query, Consumer<List<@Nullable Object>> taker) {
@@ -120,28 +113,22 @@ final class ArchiveCopy {
     }
 
     private void compareSubmissions() {
-        Set<String> known =
-                store.read(handle ->
-                        handle.select(
-                                        "select id from submissions where person = ?",
-                                        to.person().n())
-                                .mapTo(String.class)
-                                .set());
-        each(
-                "select id, files from submissions order by n",
-                row -> {
-                    if (known.contains(String.valueOf(row.get(0)))) {
-                        compare(String.valueOf(row.get(0)), String.valueOf(row.get(1)));
-                    }
-                });
+        Set<String> known = store.read(handle -> handle.select(
+                        "select id from submissions where person = ?",
+                        to.person().n())
+                .mapTo(String.class)
+                .set());
+        each("select id, files from submissions order by n", row -> {
+            if (known.contains(String.valueOf(row.get(0)))) {
+                compare(String.valueOf(row.get(0)), String.valueOf(row.get(1)));
+            }
+        });
     }
 
     private void compare(String id, String files) {
-        String ours =
-                store.read(handle ->
-                        handle.select("select files from submissions where id = ?", id)
-                                .mapTo(String.class)
-                                .one());
+        String ours = store.read(handle -> handle.select("select files from submissions where id = ?", id)
+                .mapTo(String.class)
+                .one());
         if (!ours.equals(files) && !Columns.json(ours).equals(Columns.json(files))) {
             differences.add(Difference.of(number(), "submission", id, false, ours, files));
         }
@@ -152,22 +139,20 @@ final class ArchiveCopy {
     }
 
     private void copyEntries() {
-        var merge =
-                new EntryMerge(
-                        store.read(handle -> Batches.entries(handle, to.person(), 0)),
-                        from.read(other -> Batches.entries(other, Person.LOCAL, 0)));
+        var merge = new EntryMerge(
+                store.read(handle -> Batches.entries(handle, to.person(), 0)),
+                from.read(other -> Batches.entries(other, Person.LOCAL, 0)));
         List<Row> rows = new ArrayList<>(merge.missing());
         rows.forEach(row -> addedEntries.merge(word(row), 1, Integer::sum));
         for (EntryMerge.Conflict conflict : merge.conflicts()) {
             Row there = conflict.there();
-            var difference =
-                    Difference.of(
-                            number(),
-                            there.kind(),
-                            there.id(),
-                            there.isReplaceable(),
-                            conflict.here().body(),
-                            there.body());
+            var difference = Difference.of(
+                    number(),
+                    there.kind(),
+                    there.id(),
+                    there.isReplaceable(),
+                    conflict.here().body(),
+                    there.body());
             if (conflict.overtaken()) {
                 overtaken.add(difference);
             } else if (difference.replaceable() && replace.test(difference)) {
@@ -178,9 +163,7 @@ final class ArchiveCopy {
             }
         }
         for (Row row : rows) {
-            batches.add(
-                    String.valueOf(row.body()).length(),
-                    (handle, statements) -> insert(row, handle, statements));
+            batches.add(String.valueOf(row.body()).length(), (handle, statements) -> insert(row, handle, statements));
         }
     }
 

@@ -20,51 +20,33 @@ record ArchivePart(String name, List<String> columns, String rows, Consumer<RowV
 
     private static final Set<String> NUMBERS = Set.of("at", "version", "aside");
 
-    static final List<ArchivePart> ALL =
-            List.of(
-                    new ArchivePart(
-                            "entries",
-                            List.of("kind", "id", "body", "at"),
-                            "entries where person = :person order by n",
-                            row ->
-                                    Kind.of(row.getColumn("kind", String.class))
-                                            .check(row.getColumn("body", String.class))),
-                    new ArchivePart(
-                            "submissions",
-                            List.of(
-                                    "id",
-                                    "exercise",
-                                    "language",
-                                    "files",
-                                    "stated_time",
-                                    "scope",
-                                    "inputs",
-                                    "at"),
-                            "submissions where person = :person order by n",
-                            row -> {
-                                row.getColumn("id", SubmissionId.class);
-                                SubmissionLog.submitted(row);
-                                SubmissionLog.scope(row);
-                            }),
-                    new ArchivePart(
-                            "judgements",
-                            List.of("submission", "verdict", "judgement", "at"),
-                            "judgements where submission in"
-                                    + " (select id from submissions where person = :person)"
-                                    + " order by submission",
-                            row -> JudgementJson.read(row.getColumn("judgement", String.class))),
-                    new ArchivePart(
-                            "drafts",
-                            List.of(
-                                    "place",
-                                    "language",
-                                    "source",
-                                    "stated_time",
-                                    "at",
-                                    "version",
-                                    "aside"),
-                            "drafts where person = :person order by n",
-                            Drafts::check));
+    static final List<ArchivePart> ALL = List.of(
+            new ArchivePart(
+                    "entries",
+                    List.of("kind", "id", "body", "at"),
+                    "entries where person = :person order by n",
+                    row -> Kind.of(row.getColumn("kind", String.class)).check(row.getColumn("body", String.class))),
+            new ArchivePart(
+                    "submissions",
+                    List.of("id", "exercise", "language", "files", "stated_time", "scope", "inputs", "at"),
+                    "submissions where person = :person order by n",
+                    row -> {
+                        row.getColumn("id", SubmissionId.class);
+                        SubmissionLog.submitted(row);
+                        SubmissionLog.scope(row);
+                    }),
+            new ArchivePart(
+                    "judgements",
+                    List.of("submission", "verdict", "judgement", "at"),
+                    "judgements where submission in"
+                            + " (select id from submissions where person = :person)"
+                            + " order by submission",
+                    row -> JudgementJson.read(row.getColumn("judgement", String.class))),
+            new ArchivePart(
+                    "drafts",
+                    List.of("place", "language", "source", "stated_time", "at", "version", "aside"),
+                    "drafts where person = :person order by n",
+                    Drafts::check));
 
     /// SQLite keeps any value in any column.
     ///
@@ -72,16 +54,12 @@ record ArchivePart(String name, List<String> columns, String rows, Consumer<RowV
     void check(RowView row) {
         for (String column : columns) {
             Object value = row.getColumn(column);
-            boolean fits =
-                    value == null
-                            || (NUMBERS.contains(column)
-                                    ? value instanceof Integer || value instanceof Long
-                                    : value instanceof String text
-                                            && (!JSON.contains(column)
-                                                    || isContainer(column, text)));
+            boolean fits = value == null
+                    || (NUMBERS.contains(column)
+                            ? value instanceof Integer || value instanceof Long
+                            : value instanceof String text && (!JSON.contains(column) || isContainer(column, text)));
             if (!fits) {
-                throw new IllegalArgumentException(
-                        "'" + column + "' can't be " + Legible.quoted(value));
+                throw new IllegalArgumentException("'" + column + "' can't be " + Legible.quoted(value));
             }
         }
         record.accept(row);

@@ -100,14 +100,8 @@ final class ArchiveReader implements AutoCloseable {
                 .map((RowView row) -> {
                     Optional<String> damage = check.damage(part, row);
                     if (damage.isPresent()) {
-                        String kind =
-                                part.columns().contains("kind")
-                                        ? " of kind '" + row.getColumn("kind") + "'"
-                                        : "";
-                        int line =
-                                part.name().equals("entries") && index[0] < lines.size()
-                                        ? lines.get(index[0])
-                                        : 0;
+                        String kind = part.columns().contains("kind") ? " of kind '" + row.getColumn("kind") + "'" : "";
+                        int line = part.name().equals("entries") && index[0] < lines.size() ? lines.get(index[0]) : 0;
                         throw damaged(part.name(), index[0], line, kind, damage.get());
                     }
                     return index[0]++;
@@ -146,7 +140,8 @@ final class ArchiveReader implements AutoCloseable {
         parser.nextToken();
         Map<String, Table> tables = new TreeMap<>(Table.all(handle));
         if (tables.containsKey("entries")) { // since then, not every table is part of a journal
-            tables.keySet().retainAll(ArchivePart.ALL.stream().map(ArchivePart::name).toList());
+            tables.keySet()
+                    .retainAll(ArchivePart.ALL.stream().map(ArchivePart::name).toList());
         }
         Set<String> lists = new HashSet<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -161,32 +156,27 @@ final class ArchiveReader implements AutoCloseable {
         if (parser.nextToken() != null) {
             throw foreign("there is more text after its JSON object");
         }
-        for (String list :
-                version == FirstFormat.VERSION ? FirstFormat.REQUIRED : tables.keySet()) {
+        for (String list : version == FirstFormat.VERSION ? FirstFormat.REQUIRED : tables.keySet()) {
             if (!lists.contains(list)) {
                 throw damaged(": its list '" + list + "' is missing");
             }
         }
         // An export leaves out a damaged submission, but not its verdict.
-        handle.execute(
-                "delete from judgements where submission not in (select id from submissions)");
-        Optional<String> orphans =
-                handle.createQuery("pragma foreign_key_check")
-                        .map((row, _) ->
-                                "a row of '"
-                                        + row.getString("table")
-                                        + "' belongs to one that's missing from '"
-                                        + row.getString("parent")
-                                        + "'")
-                        .findFirst();
+        handle.execute("delete from judgements where submission not in (select id from submissions)");
+        Optional<String> orphans = handle.createQuery("pragma foreign_key_check")
+                .map((row, _) -> "a row of '"
+                        + row.getString("table")
+                        + "' belongs to one that's missing from '"
+                        + row.getString("parent")
+                        + "'")
+                .findFirst();
         if (orphans.isPresent()) {
             throw damaged(": " + orphans.get());
         }
     }
 
     /// @return whether it is a list of rows
-    private boolean loadList(
-            Statements statements, JsonParser parser, String list, Map<String, Table> tables)
+    private boolean loadList(Statements statements, JsonParser parser, String list, Map<String, Table> tables)
             throws IOException {
         boolean first = version == FirstFormat.VERSION;
         Table table = tables.get(first ? FirstFormat.table(list) : list);
@@ -209,8 +199,7 @@ final class ArchiveReader implements AutoCloseable {
                 if (first) {
                     JsonNode json = parser.readValueAsTree();
                     for (FirstFormat.Row row : firstFormat.rows(list, json)) {
-                        Objects.requireNonNull(tables.get(row.table()))
-                                .insert(statements, row.values());
+                        Objects.requireNonNull(tables.get(row.table())).insert(statements, row.values());
                     }
                 } else {
                     table.insert(statements, row(parser, table));
@@ -237,13 +226,10 @@ final class ArchiveReader implements AutoCloseable {
             }
             switch (token) {
                 case VALUE_STRING -> row.put(column, parser.getText());
-                case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
-                        row.put(column, parser.getNumberValue());
+                case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> row.put(column, parser.getNumberValue());
                 case VALUE_NULL -> row.remove(column);
                 case START_OBJECT, START_ARRAY -> row.put(column, json(parser, column));
-                default ->
-                        throw new IllegalArgumentException(
-                                "'" + column + "' must be text or a number");
+                default -> throw new IllegalArgumentException("'" + column + "' must be text or a number");
             }
         }
         return row;
@@ -269,20 +255,15 @@ final class ArchiveReader implements AutoCloseable {
     /// @param line on which the row begins; 0 if that's unknown
     private StoreException damaged(String list, int index, int line, String kind, String sentence) {
         String words = Text.cut(sentence, SENTENCE_MAX); // it may quote the file
-        return damaged(
-                " at "
-                        + list
-                        + "["
-                        + index
-                        + "]"
-                        + kind
-                        + ": "
-                        + words
-                        + (line == 0
-                                ? ""
-                                : (words.endsWith(".") ? "" : ".")
-                                        + " Fix or delete the record at line "
-                                        + line));
+        return damaged(" at "
+                + list
+                + "["
+                + index
+                + "]"
+                + kind
+                + ": "
+                + words
+                + (line == 0 ? "" : (words.endsWith(".") ? "" : ".") + " Fix or delete the record at line " + line));
     }
 
     private StoreException damaged(String what) {

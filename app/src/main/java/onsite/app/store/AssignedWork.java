@@ -21,8 +21,7 @@ import org.jdbi.v3.core.statement.Query;
 /// All that a teacher's page can read of people's work, and the only way to it besides a person's
 /// own [Journal]. It never reads code. Each method is one query, however many people there are.
 public final class AssignedWork {
-    private static final String JUDGED =
-            " from submissions s join judgements j on j.submission = s.id where ";
+    private static final String JUDGED = " from submissions s join judgements j on j.submission = s.id where ";
 
     private final Store store;
     private final String whose;
@@ -40,17 +39,13 @@ public final class AssignedWork {
     ///
     /// @param verdict empty while it waits, and for the person's own input
     /// @param submitted whether it ran on all tests
-    public record Run(
-            SubmissionId id, Work work, Optional<Verdict> verdict, boolean submitted, Instant at) {}
+    public record Run(SubmissionId id, Work work, Optional<Verdict> verdict, boolean submitted, Instant at) {}
 
     /// One of Onsite's own tests. It has nothing that a program returned or printed.
     public record FailedTest(String name, Optional<String> input, Optional<String> expected) {}
 
     public List<Person> people() {
-        return list(
-                "select n from people where n " + whose,
-                query -> query,
-                row -> new Person(row.getLong(1)));
+        return list("select n from people where n " + whose, query -> query, row -> new Person(row.getLong(1)));
     }
 
     /// When a submission was first accepted.
@@ -67,10 +62,7 @@ public final class AssignedWork {
                                 + " and s.exercise in (<exercises>) and s.scope = 'all'"
                                 + " and j.verdict = 'AC' group by s.person, s.exercise",
                         query -> query.bindList("exercises", ids.keySet()),
-                        row ->
-                                Map.entry(
-                                        work(row.getLong(1), row.getString(2), ids),
-                                        RecordJson.time(row.getLong(3))))
+                        row -> Map.entry(work(row.getLong(1), row.getString(2), ids), RecordJson.time(row.getLong(3))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
@@ -118,12 +110,8 @@ public final class AssignedWork {
                                     + " and s.id in (<runs>) and s.scope <> 'custom'"
                                     + " and s.exercise like 'problem:%'",
                             query -> query.bindList("runs", runs),
-                            row ->
-                                    Map.entry(
-                                            new SubmissionId(row.getString(1)),
-                                            failedTest(row.getString(2))))
-                    .forEach(
-                            row -> row.getValue().ifPresent(test -> tests.put(row.getKey(), test)));
+                            row -> Map.entry(new SubmissionId(row.getString(1)), failedTest(row.getString(2))))
+                    .forEach(row -> row.getValue().ifPresent(test -> tests.put(row.getKey(), test)));
         }
         return tests;
     }
@@ -132,8 +120,7 @@ public final class AssignedWork {
         return JudgementJson.read(Columns.json(judgement))
                 .failure()
                 .filter(failure -> !failure.test().isEmpty())
-                .map(failure ->
-                        new FailedTest(failure.test(), failure.input(), failure.expected()));
+                .map(failure -> new FailedTest(failure.test(), failure.input(), failure.expected()));
     }
 
     /// Who finished exercises that have no submissions, such as a drill, with whatever grade.
@@ -144,33 +131,25 @@ public final class AssignedWork {
         record Cause(Person person, String id) {}
         Map<Cause, Optional<Done>> latest = new HashMap<>();
         // Their causes begin with the exercise's id, and a kind is only letters.
-        String kinds =
-                exercises.stream()
-                        .map(id -> "id like '" + id.kind() + ":%'")
-                        .distinct()
-                        .collect(Collectors.joining(" or ", "(", ")"));
-        entries(
-                Kind.DONE,
-                kinds,
-                (person, row) -> latest.put(new Cause(person, row.id()), row.body()));
+        String kinds = exercises.stream()
+                .map(id -> "id like '" + id.kind() + ":%'")
+                .distinct()
+                .collect(Collectors.joining(" or ", "(", ")"));
+        entries(Kind.DONE, kinds, (person, row) -> latest.put(new Cause(person, row.id()), row.body()));
         return latest.entrySet().stream()
-                .flatMap(each ->
-                        each
-                                .getValue()
-                                .filter(done -> done.rating().isPresent())
-                                .filter(done -> exercises.contains(done.exercise()))
-                                .map(done -> new Work(each.getKey().person(), done.exercise()))
-                                .stream())
+                .flatMap(each -> each
+                        .getValue()
+                        .filter(done -> done.rating().isPresent())
+                        .filter(done -> exercises.contains(done.exercise()))
+                        .map(done -> new Work(each.getKey().person(), done.exercise()))
+                        .stream())
                 .collect(Collectors.toSet());
     }
 
     /// What each person prepares for now.
     public Map<Person, StoredTarget> targets() {
         Map<Person, StoredTarget> targets = new HashMap<>();
-        entries(
-                Kind.TARGET,
-                "id = ''",
-                (person, row) -> row.body().ifPresent(target -> targets.put(person, target)));
+        entries(Kind.TARGET, "id = ''", (person, row) -> row.body().ifPresent(target -> targets.put(person, target)));
         return targets;
     }
 
@@ -178,42 +157,30 @@ public final class AssignedWork {
     /// and that a round began, ended or was resumed.
     public Map<Person, Map<SessionId, List<SessionLog.Event>>> loopEvents(Instant since) {
         Set<SessionLog.Kind> wanted =
-                Set.of(
-                        SessionLog.Kind.LOOP,
-                        SessionLog.Kind.BEGUN,
-                        SessionLog.Kind.ENDED,
-                        SessionLog.Kind.RESUMED);
-        String mayBeWanted =
-                wanted.stream()
-                        .map(kind -> "body like '%" + RecordJson.write(kind) + "%'")
-                        .collect(Collectors.joining(" or ", "(", ")"));
+                Set.of(SessionLog.Kind.LOOP, SessionLog.Kind.BEGUN, SessionLog.Kind.ENDED, SessionLog.Kind.RESUMED);
+        String mayBeWanted = wanted.stream()
+                .map(kind -> "body like '%" + RecordJson.write(kind) + "%'")
+                .collect(Collectors.joining(" or ", "(", ")"));
         Map<Person, Map<SessionId, List<SessionLog.Event>>> events = new HashMap<>();
-        entries(
-                Kind.SESSION,
-                "at >= " + since.toEpochMilli() + " and " + mayBeWanted,
-                (person, row) -> {
-                    Optional<SessionLog.Happened> happened =
-                            row.body().filter(each -> wanted.contains(each.kind()));
-                    Optional<SessionId> id = SessionId.of(row.id());
-                    if (happened.isPresent() && id.isPresent()) {
-                        List<SessionLog.Event> session =
-                                events.computeIfAbsent(person, _ -> new LinkedHashMap<>())
-                                        .computeIfAbsent(id.get(), _ -> new ArrayList<>());
-                        session.add(
-                                new SessionLog.Event(
-                                        id.get(),
-                                        session.size(),
-                                        happened.get().kind(),
-                                        happened.get().body(),
-                                        row.at()));
-                    }
-                });
+        entries(Kind.SESSION, "at >= " + since.toEpochMilli() + " and " + mayBeWanted, (person, row) -> {
+            Optional<SessionLog.Happened> happened = row.body().filter(each -> wanted.contains(each.kind()));
+            Optional<SessionId> id = SessionId.of(row.id());
+            if (happened.isPresent() && id.isPresent()) {
+                List<SessionLog.Event> session = events.computeIfAbsent(person, _ -> new LinkedHashMap<>())
+                        .computeIfAbsent(id.get(), _ -> new ArrayList<>());
+                session.add(new SessionLog.Event(
+                        id.get(),
+                        session.size(),
+                        happened.get().kind(),
+                        happened.get().body(),
+                        row.at()));
+            }
+        });
         return events;
     }
 
     /// Passes on the oldest first.
-    private <T> void entries(
-            Kind<T> kind, String condition, BiConsumer<Person, Entries.Row<T>> taker) {
+    private <T> void entries(Kind<T> kind, String condition, BiConsumer<Person, Entries.Row<T>> taker) {
         list(
                         "select person, id, body, at from entries where person "
                                 + whose
@@ -221,14 +188,12 @@ public final class AssignedWork {
                                 + condition
                                 + " order by at, n",
                         query -> query.bind("kind", kind.word()),
-                        row ->
-                                Map.entry(
-                                        new Person(row.getLong(1)),
-                                        new Entries.Row<>(
-                                                row.getString(2),
-                                                Optional.ofNullable(row.getString(3))
-                                                        .map(kind::read),
-                                                RecordJson.time(row.getLong(4)))))
+                        row -> Map.entry(
+                                new Person(row.getLong(1)),
+                                new Entries.Row<>(
+                                        row.getString(2),
+                                        Optional.ofNullable(row.getString(3)).map(kind::read),
+                                        RecordJson.time(row.getLong(4)))))
                 .forEach(row -> taker.accept(row.getKey(), row.getValue()));
     }
 
@@ -246,6 +211,7 @@ public final class AssignedWork {
 
     /// Looks the id up, because parsing it for every row takes longer than the query.
     private static Work work(long person, String exercise, Map<String, ExerciseId> ids) {
-        return new Work(new Person(person), Optional.ofNullable(ids.get(exercise)).orElseThrow());
+        return new Work(
+                new Person(person), Optional.ofNullable(ids.get(exercise)).orElseThrow());
     }
 }

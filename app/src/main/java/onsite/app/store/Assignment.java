@@ -31,11 +31,7 @@ public record Assignment(long n, String title, Task task, LocalDate due, Instant
     /// @param list the id of a known list to work through
     /// @param exercises of that list, when it was assigned
     public record Plan(
-            Optional<Slug> company,
-            Level level,
-            int minutesADay,
-            Optional<String> list,
-            List<ExerciseId> exercises)
+            Optional<Slug> company, Level level, int minutesADay, Optional<String> list, List<ExerciseId> exercises)
             implements Task {
         public Plan {
             exercises = List.copyOf(exercises);

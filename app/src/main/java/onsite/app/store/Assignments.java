@@ -12,11 +12,10 @@ import org.jdbi.v3.core.result.RowView;
 /// What a group was assigned, and who lets teachers see how it goes. Nothing here is cached, so a
 /// change counts on every server at once.
 public final class Assignments {
-    private static final Map<String, Class<? extends Task>> KINDS =
-            Map.of(
-                    "list", Assignment.ExerciseList.class,
-                    "plan", Assignment.Plan.class,
-                    "loop", Assignment.Loop.class);
+    private static final Map<String, Class<? extends Task>> KINDS = Map.of(
+            "list", Assignment.ExerciseList.class,
+            "plan", Assignment.Plan.class,
+            "loop", Assignment.Loop.class);
 
     private final Store store;
 
@@ -26,18 +25,16 @@ public final class Assignments {
 
     /// Does nothing if the same is assigned already, as when a form is sent twice.
     public void add(String title, Task task, LocalDate due, Instant at) {
-        store.write(handle ->
-                handle.createUpdate(
-                                "insert into assignments (title, kind, body, due, at)"
-                                        + " select :title, :kind, :body, :due, :at where not exists"
-                                        + " (select 1 from assignments where withdrawn = 0"
-                                        + " and title = :title and body = :body and due = :due)")
-                        .bind("title", title)
-                        .bind("kind", kind(task))
-                        .bind("body", RecordJson.write(task))
-                        .bind("due", due.toString())
-                        .bind("at", at)
-                        .execute());
+        store.write(handle -> handle.createUpdate("insert into assignments (title, kind, body, due, at)"
+                        + " select :title, :kind, :body, :due, :at where not exists"
+                        + " (select 1 from assignments where withdrawn = 0"
+                        + " and title = :title and body = :body and due = :due)")
+                .bind("title", title)
+                .bind("kind", kind(task))
+                .bind("body", RecordJson.write(task))
+                .bind("due", due.toString())
+                .bind("at", at)
+                .execute());
     }
 
     private static String kind(Task task) {
@@ -50,18 +47,16 @@ public final class Assignments {
 
     /// Those that weren't withdrawn and are due on this day or later, the earliest first.
     public List<Assignment> dueSince(LocalDate day) {
-        return store.read(handle ->
-                Rows.list(
-                        handle.createQuery(
-                                        "select n, title, kind, body, due, at from assignments"
-                                                + " where withdrawn = 0 and due >= :day order by due, n")
-                                .bind("day", day.toString()),
-                        Assignments::assignment));
+        return store.read(handle -> Rows.list(
+                handle.createQuery("select n, title, kind, body, due, at from assignments"
+                                + " where withdrawn = 0 and due >= :day order by due, n")
+                        .bind("day", day.toString()),
+                Assignments::assignment));
     }
 
     private static Assignment assignment(RowView row) {
-        Class<? extends Task> type =
-                Optional.ofNullable(KINDS.get(row.getColumn("kind", String.class))).orElseThrow();
+        Class<? extends Task> type = Optional.ofNullable(KINDS.get(row.getColumn("kind", String.class)))
+                .orElseThrow();
         return new Assignment(
                 row.getColumn("n", Long.class),
                 row.getColumn("title", String.class),
@@ -74,33 +69,26 @@ public final class Assignments {
     /// @return whether there is such an assignment
     public boolean setWithdrawn(long n, boolean withdrawn) {
         return store.write(handle ->
-                handle.execute(
-                                "update assignments set withdrawn = ? where n = ?",
-                                withdrawn ? 1 : 0,
-                                n)
-                        == 1);
+                handle.execute("update assignments set withdrawn = ? where n = ?", withdrawn ? 1 : 0, n) == 1);
     }
 
     public void setDue(long n, LocalDate due) {
-        store.write(handle ->
-                handle.execute("update assignments set due = ? where n = ?", due.toString(), n));
+        store.write(handle -> handle.execute("update assignments set due = ? where n = ?", due.toString(), n));
     }
 
     /// Whether a person agreed; empty if they haven't answered.
     public Optional<Boolean> consent(Person person) {
-        return store.read(handle ->
-                handle.select("select shares from consents where person = ?", person.n())
-                        .mapTo(Integer.class)
-                        .findOne()
-                        .map(shares -> shares == 1));
+        return store.read(handle -> handle.select("select shares from consents where person = ?", person.n())
+                .mapTo(Integer.class)
+                .findOne()
+                .map(shares -> shares == 1));
     }
 
     public void setConsent(Person person, boolean shares, Instant at) {
-        store.write(handle ->
-                handle.createUpdate(
-                                "insert into consents (person, shares, at) values (:person, :shares, :at)"
-                                        + " on conflict (person) do update"
-                                        + " set shares = excluded.shares, at = excluded.at")
+        store.write(
+                handle -> handle.createUpdate("insert into consents (person, shares, at) values (:person, :shares, :at)"
+                                + " on conflict (person) do update"
+                                + " set shares = excluded.shares, at = excluded.at")
                         .bind("person", person.n())
                         .bind("shares", shares ? 1 : 0)
                         .bind("at", at)

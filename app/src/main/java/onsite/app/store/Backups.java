@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Copies of a database, in the folder `backups` beside it. Each is a single SQLite file that has
 /// every commit from before it began. Making one keeps nobody from saving.
 public final class Backups {
-    private static final DateTimeFormatter SECOND =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd-HHmmss", Locale.ROOT);
+    private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("uuuu-MM-dd-HHmmss", Locale.ROOT);
 
     private final Path database;
     private volatile String failure = "";
@@ -69,7 +68,9 @@ public final class Backups {
     public List<Backup> all() {
         try (Stream<Path> files = Files.list(folder())) {
             return files.flatMap(Backups::backup)
-                    .sorted(Comparator.comparing(Backup::at).thenComparing(Backup::file).reversed())
+                    .sorted(Comparator.comparing(Backup::at)
+                            .thenComparing(Backup::file)
+                            .reversed())
                     .toList();
         } catch (IOException e) {
             return List.of();
@@ -81,12 +82,7 @@ public final class Backups {
         File there = file.toFile();
         return Stream.of(Reason.values())
                 .filter(reason -> name.startsWith(reason.prefix) && name.endsWith(".db"))
-                .map(reason ->
-                        new Backup(
-                                file,
-                                reason,
-                                Instant.ofEpochMilli(there.lastModified()),
-                                there.length()));
+                .map(reason -> new Backup(file, reason, Instant.ofEpochMilli(there.lastModified()), there.length()));
     }
 
     /// A name for a copy that somebody asked for.
@@ -135,23 +131,16 @@ public final class Backups {
         File file = database.toFile();
         // The last free space is better spent on the next submission.
         if (file.getUsableSpace() < 2 * file.length()) {
-            throw new StoreException(
-                    "The disk of " + folder() + " is too full for today's backup.");
+            throw new StoreException("The disk of " + folder() + " is too full for today's backup.");
         }
-        copy(
-                store.source(),
-                target,
-                now.toInstant(),
-                copy -> {
-                    try (Statement statement = copy.createStatement()) {
-                        statement.execute("pragma secure_delete = on");
-                        statement.execute(
-                                "delete from entries where body is not null and kind = '"
-                                        + Kind.TRANSCRIPT.word()
-                                        + "'");
-                    }
-                    return true;
-                });
+        copy(store.source(), target, now.toInstant(), copy -> {
+            try (Statement statement = copy.createStatement()) {
+                statement.execute("pragma secure_delete = on");
+                statement.execute(
+                        "delete from entries where body is not null and kind = '" + Kind.TRANSCRIPT.word() + "'");
+            }
+            return true;
+        });
         prune(Reason.DAILY, target);
     }
 
@@ -207,8 +196,7 @@ public final class Backups {
                     var _ = each.file().toFile().delete();
                 });
         // What a killed process left unfinished.
-        File[] parts =
-                folder().toFile().listFiles((_, name) -> name.matches(".*\\.db\\.\\d{1,9}\\.part"));
+        File[] parts = folder().toFile().listFiles((_, name) -> name.matches(".*\\.db\\.\\d{1,9}\\.part"));
         for (File part : parts == null ? new File[0] : parts) {
             long pid = Long.parseLong(part.getName().replaceFirst(".*\\.(\\d+)\\.part", "$1"));
             if (ProcessHandle.of(pid).isEmpty()) {

@@ -69,8 +69,7 @@ final class Batches {
     void insert(Statements statements, Row row) {
         statements.run(
                 "insert into entries (person, kind, id, body, at) values (?, ?, ?, ?, ?)",
-                Arrays.<@Nullable Object>asList(
-                        person.n(), row.kind(), row.id(), row.body(), row.at()));
+                Arrays.<@Nullable Object>asList(person.n(), row.kind(), row.id(), row.body(), row.at()));
     }
 
     /// Writes what has been added.
@@ -123,12 +122,7 @@ final class Batches {
                         "select kind, id, body, at from entries where person + 0 = ? and n > ? order by n",
                         person.n(),
                         after)
-                .map((row, _) ->
-                        new Row(
-                                row.getString(1),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getLong(4)))
+                .map((row, _) -> new Row(row.getString(1), row.getString(2), row.getString(3), row.getLong(4)))
                 .list();
     }
 }

@@ -32,11 +32,11 @@ public final class Change {
     }
 
     private Change(List<Part> parts) {
-        this.parts = parts.stream().filter(part -> part.old() + part.length() > 0).toList();
+        this.parts =
+                parts.stream().filter(part -> part.old() + part.length() > 0).toList();
         if (parts.stream().mapToLong(Part::old).sum() > LENGTH_MAX
                 || parts.stream().mapToLong(Part::length).sum() > LENGTH_MAX) {
-            throw new IllegalArgumentException(
-                    "A shared text can have up to " + LENGTH_MAX + " characters.");
+            throw new IllegalArgumentException("A shared text can have up to " + LENGTH_MAX + " characters.");
         }
     }
 

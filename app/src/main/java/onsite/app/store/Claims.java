@@ -37,8 +37,7 @@ public final class Claims implements AutoCloseable {
     public static Claims open(Path file) {
         Home.createPrivate(file);
         try {
-            return new Claims(
-                    FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+            return new Claims(FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
         } catch (IOException e) {
             throw new StoreException("The file " + file + " can't be written.", e);
         }

@@ -61,56 +61,41 @@ final class Columns {
     static Jdbi register(Jdbi jdbi) {
         text(jdbi, SubmissionId.class, SubmissionId::new, SubmissionId::text);
         text(jdbi, ExerciseId.class, ExerciseId::of, ExerciseId::text);
-        jdbi.registerColumnMapper(
-                Instant.class, (row, place, _) -> RecordJson.time(row.getLong(place)));
-        jdbi.registerArgument(
-                new AbstractArgumentFactory<Instant>(Types.BIGINT) {
-                    @Override
-                    protected Argument build(Instant value, ConfigRegistry config) {
-                        return (place, statement, _) ->
-                                statement.setLong(place, value.toEpochMilli());
-                    }
-                });
+        jdbi.registerColumnMapper(Instant.class, (row, place, _) -> RecordJson.time(row.getLong(place)));
+        jdbi.registerArgument(new AbstractArgumentFactory<Instant>(Types.BIGINT) {
+            @Override
+            protected Argument build(Instant value, ConfigRegistry config) {
+                return (place, statement, _) -> statement.setLong(place, value.toEpochMilli());
+            }
+        });
         return jdbi;
     }
 
     /// For PostgreSQL, whose texts can't contain this character. JSON escapes it, so this only
     /// changes drafts, and what people search for.
     static void replaceNul(Jdbi jdbi) {
-        jdbi.registerArgument(
-                new AbstractArgumentFactory<String>(Types.VARCHAR) {
-                    @Override
-                    protected Argument build(String value, ConfigRegistry config) {
-                        return (place, statement, _) ->
-                                statement.setString(place, value.replace('\0', '\ufffd'));
-                    }
-                });
+        jdbi.registerArgument(new AbstractArgumentFactory<String>(Types.VARCHAR) {
+            @Override
+            protected Argument build(String value, ConfigRegistry config) {
+                return (place, statement, _) -> statement.setString(place, value.replace('\0', '\ufffd'));
+            }
+        });
     }
 
-    private static <T> void text(
-            Jdbi jdbi, Class<T> type, Function<String, T> read, Function<T, String> write) {
+    private static <T> void text(Jdbi jdbi, Class<T> type, Function<String, T> read, Function<T, String> write) {
         jdbi.registerColumnMapper(type, (row, place, _) -> read.apply(row.getString(place)));
-        jdbi.registerArgument(
-                (ArgumentFactory)
-                        (_, value, _) ->
-                                type.isInstance(value)
-                                        ? Optional.of((place, statement, _) ->
-                                                statement.setString(
-                                                        place, write.apply(type.cast(value))))
-                                        : Optional.empty());
+        jdbi.registerArgument((ArgumentFactory) (_, value, _) -> type.isInstance(value)
+                ? Optional.of((place, statement, _) -> statement.setString(place, write.apply(type.cast(value))))
+                : Optional.empty());
     }
 
     /// @throws IllegalArgumentException if there is none
     static Language language(String id) {
         return Language.of(id)
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "'language' must be one of "
-                                        + Stream.of(Language.values())
-                                                .map(Language::id)
-                                                .collect(Collectors.joining(", "))
-                                        + ", not "
-                                        + Legible.quoted(id)));
+                .orElseThrow(() -> new IllegalArgumentException("'language' must be one of "
+                        + Stream.of(Language.values()).map(Language::id).collect(Collectors.joining(", "))
+                        + ", not "
+                        + Legible.quoted(id)));
     }
 
     static @Nullable String growth(Optional<Growth> growth) {
@@ -119,11 +104,8 @@ final class Columns {
 
     static Optional<Growth> readGrowth(@Nullable String notation) {
         return Optional.ofNullable(notation)
-                .map(text ->
-                        Growth.of(text)
-                                .orElseThrow(() ->
-                                        new StoreException(
-                                                "'" + text + "' is not a class of growth.")));
+                .map(text -> Growth.of(text)
+                        .orElseThrow(() -> new StoreException("'" + text + "' is not a class of growth.")));
     }
 
     static String scopeWord(Scope scope) {

@@ -77,11 +77,9 @@ final class DataFile implements AutoCloseable {
 
     private static Mark mark(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row =
-                        statement.executeQuery(
-                                "select coalesce(min(installed_on), ''),"
-                                        + " (select sum(seq) from sqlite_sequence)"
-                                        + " from flyway_schema_history")) {
+                ResultSet row = statement.executeQuery("select coalesce(min(installed_on), ''),"
+                        + " (select sum(seq) from sqlite_sequence)"
+                        + " from flyway_schema_history")) {
             row.next();
             return new Mark(row.getString(1), row.getLong(2));
         }
@@ -118,10 +116,7 @@ final class DataFile implements AutoCloseable {
                     ? Optional.empty()
                     : Optional.of(StoreUnusable.replaced(file));
         } catch (NoSuchFileException e) {
-            return Optional.of(
-                    Files.exists(file)
-                            ? StoreUnusable.replaced(file)
-                            : StoreUnusable.deleted(file));
+            return Optional.of(Files.exists(file) ? StoreUnusable.replaced(file) : StoreUnusable.deleted(file));
         } catch (IOException | SQLException e) {
             if (Sqlite.isDamaged(e)) {
                 return Optional.of(StoreUnusable.damaged(file, e));

@@ -19,10 +19,9 @@ public final class DatabaseUrl {
 
     /// The last `@` before the first `?` ends the password, so that most need no escapes.
     private static final Pattern FORM =
-            Pattern.compile(
-                    "(?:jdbc:)?postgres(?:ql)?://(?:(?<user>[^:?/]*)(?::(?<password>[^?]*))?@)?"
-                            + "(?<hosts>%s(?:,%s)*)".formatted(HOST, HOST)
-                            + "/(?<name>[^/?@\\s]+)(?:\\?(?<options>.*))?");
+            Pattern.compile("(?:jdbc:)?postgres(?:ql)?://(?:(?<user>[^:?/]*)(?::(?<password>[^?]*))?@)?"
+                    + "(?<hosts>%s(?:,%s)*)".formatted(HOST, HOST)
+                    + "/(?<name>[^/?@\\s]+)(?:\\?(?<options>.*))?");
 
     private final String hosts;
     private final String name;
@@ -39,8 +38,7 @@ public final class DatabaseUrl {
         Matcher parts = FORM.matcher(text.strip());
         if (!parts.matches()) {
             throw new StoreException(
-                    "The address of the database must look like"
-                            + " postgresql://user:password@host/name.");
+                    "The address of the database must look like" + " postgresql://user:password@host/name.");
         }
         var options = new TreeMap<String, String>();
         for (String key : new String[] {"user", "password"}) {

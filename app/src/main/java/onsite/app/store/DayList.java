@@ -17,13 +17,7 @@ public record DayList(List<Step> steps, Instant targetAt) {
     /// @param address of the page where it is done; may be empty
     /// @param exercises that it is about, as text; may be empty
     /// @param done whether the candidate checked it off
-    public record Step(
-            String kind,
-            String title,
-            String address,
-            List<String> exercises,
-            int minutes,
-            boolean done) {
+    public record Step(String kind, String title, String address, List<String> exercises, int minutes, boolean done) {
 
         public Step {
             if (kind.isBlank() || title.isBlank() || !address.matches("(/[^/\\\\].*)?")) {

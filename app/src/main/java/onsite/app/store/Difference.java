@@ -15,11 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// @param name by which the person knows it, or else its id
 /// @param replaceable false for a record of what happened, which nothing changes
 /// @param fields those that differ
-public record Difference(
-        int number, String kind, String id, String name, boolean replaceable, List<Field> fields) {
+public record Difference(int number, String kind, String id, String name, boolean replaceable, List<Field> fields) {
     /// Where records have their names, the best first.
-    private static final List<String> NAMES =
-            List.of("title", "company", "name", "question", "text", "exercise");
+    private static final List<String> NAMES = List.of("title", "company", "name", "question", "text", "exercise");
 
     /// @param here its text in the journal; may be empty, as may `there`, its text in the file
     public record Field(String name, String here, String there) {}
@@ -30,33 +28,22 @@ public record Difference(
 
     /// @param here JSON; null if it was removed, and likewise `there`
     static Difference of(
-            int number,
-            String kind,
-            String id,
-            boolean replaceable,
-            @Nullable String here,
-            @Nullable String there) {
+            int number, String kind, String id, boolean replaceable, @Nullable String here, @Nullable String there) {
         Map<String, String> ours = texts(here);
         Map<String, String> theirs = texts(there);
         Set<String> paths = new LinkedHashSet<>(ours.keySet());
         paths.addAll(theirs.keySet());
-        List<Field> fields =
-                here == null || there == null
-                        ? List.of(new Field("state", state(here), state(there)))
-                        : paths.stream()
-                                .map(path ->
-                                        new Field(
-                                                last(path),
-                                                ours.getOrDefault(path, ""),
-                                                theirs.getOrDefault(path, "")))
-                                .filter(field -> !field.here().equals(field.there()))
-                                .toList();
-        String name =
-                NAMES.stream()
-                        .flatMap(wanted -> paths.stream().filter(path -> last(path).equals(wanted)))
-                        .map(path -> ours.getOrDefault(path, theirs.getOrDefault(path, id)))
-                        .findFirst()
-                        .orElse(id);
+        List<Field> fields = here == null || there == null
+                ? List.of(new Field("state", state(here), state(there)))
+                : paths.stream()
+                        .map(path -> new Field(last(path), ours.getOrDefault(path, ""), theirs.getOrDefault(path, "")))
+                        .filter(field -> !field.here().equals(field.there()))
+                        .toList();
+        String name = NAMES.stream()
+                .flatMap(wanted -> paths.stream().filter(path -> last(path).equals(wanted)))
+                .map(path -> ours.getOrDefault(path, theirs.getOrDefault(path, id)))
+                .findFirst()
+                .orElse(id);
         return new Difference(number, kind, id, name, replaceable, fields);
     }
 
@@ -83,8 +70,7 @@ public record Difference(
 
     private static void collect(String path, JsonNode json, Map<String, String> texts) {
         if (json.isObject()) {
-            json.properties()
-                    .forEach(each -> collect(path + "/" + each.getKey(), each.getValue(), texts));
+            json.properties().forEach(each -> collect(path + "/" + each.getKey(), each.getValue(), texts));
         } else if (!json.isNull()) {
             texts.put(path, json.isArray() ? json.toString() : json.asText());
         }

@@ -12,11 +12,7 @@ public final class DiskFull extends StoreException {
             Set.of("No space left on device", "Disk quota exceeded", "Disc quota exceeded");
 
     public DiskFull(Path where, Throwable cause) {
-        super(
-                "The disk is full, so nothing was saved. Free some space for "
-                        + where
-                        + " and try again.",
-                cause);
+        super("The disk is full, so nothing was saved. Free some space for " + where + " and try again.", cause);
     }
 
     /// Whether a full disk caused this failure.
@@ -30,8 +26,7 @@ public final class DiskFull extends StoreException {
         return switch (failure) {
             case DiskFull full -> true;
             case IOException e ->
-                    WORDS.stream()
-                            .anyMatch(words -> String.valueOf(e.getMessage()).contains(words));
+                WORDS.stream().anyMatch(words -> String.valueOf(e.getMessage()).contains(words));
             default -> false;
         };
     }

@@ -16,12 +16,7 @@ import onsite.exercise.ExerciseId;
 /// @param spent at most a day
 /// @param at when they handed it in
 public record Done(
-        String cause,
-        ExerciseId exercise,
-        Optional<Rating> rating,
-        String reason,
-        Duration spent,
-        Instant at) {
+        String cause, ExerciseId exercise, Optional<Rating> rating, String reason, Duration spent, Instant at) {
     private static final Duration SPENT_MAX = Duration.ofDays(1);
     private static final String CHANGED = " You changed this rating.";
 
@@ -33,13 +28,7 @@ public record Done(
 
     /// What the candidate rated themselves, which they do at most once at a time.
     public static Done rated(ExerciseId exercise, Rating rating, Duration spent, Instant at) {
-        return new Done(
-                ownCauses(exercise) + at.toEpochMilli(),
-                exercise,
-                Optional.of(rating),
-                "",
-                spent,
-                at);
+        return new Done(ownCauses(exercise) + at.toEpochMilli(), exercise, Optional.of(rating), "", spent, at);
     }
 
     /// How the causes of what they rated themselves begin.

@@ -64,8 +64,7 @@ public final class DoneLog {
         corrections
                 .find(cause)
                 .map(chosen -> chosen.body().rating())
-                .ifPresent(rating ->
-                        judged(cause).ifPresent(each -> done.put(cause, each.changed(rating), at)));
+                .ifPresent(rating -> judged(cause).ifPresent(each -> done.put(cause, each.changed(rating), at)));
     }
 
     /// What Onsite made of it last, before the person changed the rating.
@@ -98,8 +97,7 @@ public final class DoneLog {
 
     private Optional<Done> last(String causes, Instant now) {
         return first(causes, "at desc, n desc")
-                .flatMap(last ->
-                        last.at().isAfter(now) ? first(causes, "n desc") : Optional.of(last));
+                .flatMap(last -> last.at().isAfter(now) ? first(causes, "n desc") : Optional.of(last));
     }
 
     private Optional<Done> first(String causes, String order) {

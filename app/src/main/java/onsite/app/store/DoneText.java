@@ -14,13 +14,10 @@ final class DoneText {
     private record Rated(String json, Optional<Rating> rating) {}
 
     /// Years of practice share these.
-    private static final List<Rated> RATINGS =
-            Stream.concat(
-                            Stream.of(Rating.values())
-                                    .map(each ->
-                                            new Rated('"' + each.id() + '"', Optional.of(each))),
-                            Stream.of(new Rated("null", Optional.empty())))
-                    .toList();
+    private static final List<Rated> RATINGS = Stream.concat(
+                    Stream.of(Rating.values()).map(each -> new Rated('"' + each.id() + '"', Optional.of(each))),
+                    Stream.of(new Rated("null", Optional.empty())))
+            .toList();
 
     /// Fewer than a long can hold.
     private static final int DIGITS_MAX = 18;

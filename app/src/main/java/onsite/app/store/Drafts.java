@@ -27,8 +27,7 @@ public final class Drafts {
     private static final String DRAFTS =
             "select place, language, source, stated_time, at, version, writer, edit from drafts"
                     + " where person = :person and version is not null ";
-    private static final String OF_EDITOR =
-            "where person = :person and place = :place and language = :language ";
+    private static final String OF_EDITOR = "where person = :person and place = :place and language = :language ";
     private static final String EARLIER = "from drafts " + OF_EDITOR + "and version is null ";
 
     private final Store store;
@@ -42,48 +41,39 @@ public final class Drafts {
     /// @param base the version that the text started from; 0 for none
     /// @param before other texts since the last save that belong among the earlier versions, oldest
     ///   first
-    public Saved save(
-            Editor editor, Text text, Origin origin, long base, List<Text> before, Instant at) {
-        return store.writeDrafts(
-                person,
-                handle -> {
-                    before.forEach(each -> remember(handle, editor, new Earlier(each, at)));
-                    Optional<Draft> there = find(handle, editor);
-                    if (there.isEmpty()) {
-                        return new Saved(
-                                replace(handle, editor, text, origin, at), Optional.empty());
-                    }
-                    Draft old = there.get();
-                    boolean sameWriter = origin.writer().equals(old.origin().writer());
-                    long edits = origin.edit() - old.origin().edit();
-                    if (sameWriter && edits < 0) {
-                        return new Saved(
-                                old.version(), Optional.empty()); // a later save arrived first
-                    }
-                    if (text.equals(old.text())) {
-                        if (sameWriter) { // or an earlier edit that arrives late would count as
-                            // newer
-                            at(
-                                            editor,
-                                            handle.createUpdate(
-                                                    "update drafts set edit = :edit "
-                                                            + OF_EDITOR
-                                                            + "and version is not null"))
-                                    .bind("edit", origin.edit())
-                                    .execute();
-                        }
-                        return new Saved(old.version(), Optional.empty());
-                    }
-                    // Two tabs of a browser are the same writer, and may both have typed at once.
-                    boolean seen = sameWriter ? edits > 0 : base == old.version();
-                    var earlier = new Earlier(old.text(), old.at());
-                    if (!seen || isPause(old.at(), at) || removesBlock(old.text(), text)) {
-                        remember(handle, editor, earlier);
-                    }
-                    return new Saved(
-                            replace(handle, editor, text, origin, at),
-                            seen ? Optional.empty() : Optional.of(earlier));
-                });
+    public Saved save(Editor editor, Text text, Origin origin, long base, List<Text> before, Instant at) {
+        return store.writeDrafts(person, handle -> {
+            before.forEach(each -> remember(handle, editor, new Earlier(each, at)));
+            Optional<Draft> there = find(handle, editor);
+            if (there.isEmpty()) {
+                return new Saved(replace(handle, editor, text, origin, at), Optional.empty());
+            }
+            Draft old = there.get();
+            boolean sameWriter = origin.writer().equals(old.origin().writer());
+            long edits = origin.edit() - old.origin().edit();
+            if (sameWriter && edits < 0) {
+                return new Saved(old.version(), Optional.empty()); // a later save arrived first
+            }
+            if (text.equals(old.text())) {
+                if (sameWriter) { // or an earlier edit that arrives late would count as
+                    // newer
+                    at(
+                                    editor,
+                                    handle.createUpdate(
+                                            "update drafts set edit = :edit " + OF_EDITOR + "and version is not null"))
+                            .bind("edit", origin.edit())
+                            .execute();
+                }
+                return new Saved(old.version(), Optional.empty());
+            }
+            // Two tabs of a browser are the same writer, and may both have typed at once.
+            boolean seen = sameWriter ? edits > 0 : base == old.version();
+            var earlier = new Earlier(old.text(), old.at());
+            if (!seen || isPause(old.at(), at) || removesBlock(old.text(), text)) {
+                remember(handle, editor, earlier);
+            }
+            return new Saved(replace(handle, editor, text, origin, at), seen ? Optional.empty() : Optional.of(earlier));
+        });
     }
 
     /// Setting the clock back also counts as a pause. That only costs one extra version.
@@ -100,8 +90,7 @@ public final class Drafts {
             start++;
         }
         int end = 0;
-        while (end < most - start
-                && old.charAt(old.length() - 1 - end) == text.charAt(text.length() - 1 - end)) {
+        while (end < most - start && old.charAt(old.length() - 1 - end) == text.charAt(text.length() - 1 - end)) {
             end++;
         }
         return old.length() - start - end >= BLOCK_CHARACTERS;
@@ -113,12 +102,11 @@ public final class Drafts {
 
     /// The drafts of a round, most recently edited first.
     public List<Draft> of(SessionId session) {
-        return store.read(handle ->
-                Rows.list(
-                        handle.createQuery(DRAFTS + "and place like :places order by version desc")
-                                .bind("person", person.n())
-                                .bind("places", session + "/%"),
-                        Drafts::draft));
+        return store.read(handle -> Rows.list(
+                handle.createQuery(DRAFTS + "and place like :places order by version desc")
+                        .bind("person", person.n())
+                        .bind("places", session + "/%"),
+                Drafts::draft));
     }
 
     /// The earlier versions of a draft, newest first.
@@ -128,26 +116,19 @@ public final class Drafts {
 
     private Optional<Draft> find(Handle handle, Editor editor) {
         return Rows.first(
-                at(
-                        editor,
-                        handle.createQuery(DRAFTS + "and place = :place and language = :language")),
-                Drafts::draft);
+                at(editor, handle.createQuery(DRAFTS + "and place = :place and language = :language")), Drafts::draft);
     }
 
     private List<Earlier> earlier(Handle handle, Editor editor) {
         return Rows.list(
                 at(
                         editor,
-                        handle.createQuery(
-                                "select source, stated_time, at, aside "
-                                        + EARLIER
-                                        + "order by n desc limit "
-                                        + EARLIER_MAX)),
-                row ->
-                        new Earlier(
-                                text(row),
-                                row.getColumn("at", Instant.class),
-                                row.getColumn("aside", Integer.class) == 1));
+                        handle.createQuery("select source, stated_time, at, aside "
+                                + EARLIER
+                                + "order by n desc limit "
+                                + EARLIER_MAX)),
+                row -> new Earlier(
+                        text(row), row.getColumn("at", Instant.class), row.getColumn("aside", Integer.class) == 1));
     }
 
     private static Draft draft(RowView row) {
@@ -155,8 +136,7 @@ public final class Drafts {
                 editor(row),
                 row.getColumn("version", Long.class),
                 text(row),
-                new Origin(
-                        row.getColumn("writer", String.class), row.getColumn("edit", Long.class)),
+                new Origin(row.getColumn("writer", String.class), row.getColumn("edit", Long.class)),
                 row.getColumn("at", Instant.class));
     }
 
@@ -166,22 +146,18 @@ public final class Drafts {
         String source = text(row).source();
         if (source.getBytes(StandardCharsets.UTF_8).length > Submission.SOURCE_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "'source' must be text of at most "
-                            + Submission.SOURCE_BYTES_MAX / 1024
-                            + " KB");
+                    "'source' must be text of at most " + Submission.SOURCE_BYTES_MAX / 1024 + " KB");
         }
     }
 
     private static Editor editor(RowView row) {
         return Editor.at(
-                row.getColumn("place", String.class),
-                Columns.language(row.getColumn("language", String.class)));
+                row.getColumn("place", String.class), Columns.language(row.getColumn("language", String.class)));
     }
 
     private static Text text(RowView row) {
         return new Text(
-                row.getColumn("source", String.class),
-                Columns.readGrowth(row.getColumn("stated_time", String.class)));
+                row.getColumn("source", String.class), Columns.readGrowth(row.getColumn("stated_time", String.class)));
     }
 
     private <S extends SqlStatement<S>> S at(Editor editor, S statement) {
@@ -200,21 +176,15 @@ public final class Drafts {
 
     /// @return the new version
     private long replace(Handle handle, Editor editor, Text text, Origin origin, Instant at) {
-        long version =
-                handle.createQuery(
-                                "select coalesce(max(version), 0) + 1 from drafts where person = :person")
-                        .bind("person", person.n())
-                        .mapTo(Long.class)
-                        .one();
-        at(
-                        editor,
-                        handle.createUpdate(
-                                "delete from drafts " + OF_EDITOR + "and version is not null"))
+        long version = handle.createQuery("select coalesce(max(version), 0) + 1 from drafts where person = :person")
+                .bind("person", person.n())
+                .mapTo(Long.class)
+                .one();
+        at(editor, handle.createUpdate("delete from drafts " + OF_EDITOR + "and version is not null"))
                 .execute();
-        var insertion =
-                handle.createUpdate(
-                        "insert into drafts (person, place, language, source, stated_time, at, version, writer, edit)"
-                                + " values (:person, :place, :language, :source, :stated, :at, :version, :writer, :edit)");
+        var insertion = handle.createUpdate(
+                "insert into drafts (person, place, language, source, stated_time, at, version, writer, edit)"
+                        + " values (:person, :place, :language, :source, :stated, :at, :version, :writer, :edit)");
         with(text, at, at(editor, insertion))
                 .bind("version", version)
                 // A program that sends no writer counts as a new writer each time.
@@ -233,11 +203,11 @@ public final class Drafts {
         at(
                         editor,
                         handle.createUpdate(
-                                "delete "
-                                        + EARLIER
-                                        + "and source = :source and coalesce(stated_time, '') = :stated"))
+                                "delete " + EARLIER + "and source = :source and coalesce(stated_time, '') = :stated"))
                 .bind("source", text.source())
-                .bind("stated", Optional.ofNullable(Columns.growth(text.statedTime())).orElse(""))
+                .bind(
+                        "stated",
+                        Optional.ofNullable(Columns.growth(text.statedTime())).orElse(""))
                 .execute();
         with(
                         text,
@@ -251,12 +221,11 @@ public final class Drafts {
                 .execute();
         at(
                         editor,
-                        handle.createUpdate(
-                                "delete "
-                                        + EARLIER
-                                        + "and n not in (select n "
-                                        + EARLIER
-                                        + "order by n desc limit :most)"))
+                        handle.createUpdate("delete "
+                                + EARLIER
+                                + "and n not in (select n "
+                                + EARLIER
+                                + "order by n desc limit :most)"))
                 .bind("most", EARLIER_MAX)
                 .execute();
     }
@@ -266,58 +235,49 @@ public final class Drafts {
     ///
     /// @return how many have a text that is new here
     int copy(Drafts from) {
-        List<Draft> drafts =
-                from.store.read(handle ->
-                        Rows.list(
-                                handle.createQuery(DRAFTS + "order by version")
-                                        .bind("person", from.person.n()),
-                                Drafts::draft));
-        return (int)
-                drafts.stream().filter(draft -> copy(draft, from.earlier(draft.editor()))).count();
+        List<Draft> drafts = from.store.read(handle -> Rows.list(
+                handle.createQuery(DRAFTS + "order by version").bind("person", from.person.n()), Drafts::draft));
+        return (int) drafts.stream()
+                .filter(draft -> copy(draft, from.earlier(draft.editor())))
+                .count();
     }
 
     /// A draft replaces the one here only if it continues it, and nobody has changed that one
     /// since. Otherwise its text becomes an earlier version.
     private boolean copy(Draft draft, List<Earlier> before) {
-        return store.writeDrafts(
-                person,
-                to -> {
-                    Editor editor = draft.editor();
-                    Optional<Draft> found = find(to, editor);
-                    if (found.isEmpty()) {
-                        before.reversed().forEach(each -> remember(to, editor, each));
-                        replace(to, editor, draft.text(), Origin.UNKNOWN, draft.at());
-                        return true;
-                    }
-                    Draft here = found.get();
-                    if (here.text().equals(draft.text())) {
-                        return false;
-                    }
-                    boolean continues =
-                            isBlank(here.text())
-                                    || before.stream()
-                                            .anyMatch(each ->
-                                                    !each.aside()
-                                                            && each.text().equals(here.text()));
-                    if (continues && draft.at().isAfter(here.at())) {
-                        remember(to, editor, new Earlier(here.text(), here.at()));
-                        before.stream()
-                                .takeWhile(each -> !each.text().equals(here.text()))
-                                .toList()
-                                .reversed()
-                                .forEach(each -> remember(to, editor, each));
-                        replace(to, editor, draft.text(), Origin.UNKNOWN, draft.at());
-                        return true;
-                    }
-                    boolean isNew =
-                            !isBlank(draft.text())
-                                    && earlier(to, editor).stream()
-                                            .noneMatch(each -> each.text().equals(draft.text()));
-                    if (isNew) {
-                        remember(to, editor, new Earlier(draft.text(), draft.at(), true));
-                    }
-                    return isNew;
-                });
+        return store.writeDrafts(person, to -> {
+            Editor editor = draft.editor();
+            Optional<Draft> found = find(to, editor);
+            if (found.isEmpty()) {
+                before.reversed().forEach(each -> remember(to, editor, each));
+                replace(to, editor, draft.text(), Origin.UNKNOWN, draft.at());
+                return true;
+            }
+            Draft here = found.get();
+            if (here.text().equals(draft.text())) {
+                return false;
+            }
+            boolean continues = isBlank(here.text())
+                    || before.stream()
+                            .anyMatch(each -> !each.aside() && each.text().equals(here.text()));
+            if (continues && draft.at().isAfter(here.at())) {
+                remember(to, editor, new Earlier(here.text(), here.at()));
+                before.stream()
+                        .takeWhile(each -> !each.text().equals(here.text()))
+                        .toList()
+                        .reversed()
+                        .forEach(each -> remember(to, editor, each));
+                replace(to, editor, draft.text(), Origin.UNKNOWN, draft.at());
+                return true;
+            }
+            boolean isNew = !isBlank(draft.text())
+                    && earlier(to, editor).stream()
+                            .noneMatch(each -> each.text().equals(draft.text()));
+            if (isNew) {
+                remember(to, editor, new Earlier(draft.text(), draft.at(), true));
+            }
+            return isNew;
+        });
     }
 
     private static boolean isBlank(Text text) {

@@ -49,10 +49,9 @@ public final class Entries<T> {
     public List<Entry<T>> current() {
         return kept(
                 "current",
-                () ->
-                        newest(rows(IN_ORDER, Map.of())).values().stream()
-                                .filter(entry -> !entry.removed())
-                                .toList());
+                () -> newest(rows(IN_ORDER, Map.of())).values().stream()
+                        .filter(entry -> !entry.removed())
+                        .toList());
     }
 
     /// The same, of the ids that begin with a prefix. Parses no other rows.
@@ -83,11 +82,7 @@ public final class Entries<T> {
     /// Everything that the person wrote under an id, oldest first.
     public List<Entry<T>> all(String id) {
         return rows(id).stream()
-                .flatMap(row ->
-                        row
-                                .body()
-                                .map(body -> new Entry<>(id, body, false, row.at(), row.at()))
-                                .stream())
+                .flatMap(row -> row.body().map(body -> new Entry<>(id, body, false, row.at(), row.at())).stream())
                 .toList();
     }
 
@@ -97,15 +92,14 @@ public final class Entries<T> {
             @Nullable Entry<T> before = newest.get(row.id());
             row.body()
                     .or(() -> Optional.ofNullable(before).map(Entry::body))
-                    .ifPresent(body ->
-                            newest.put(
+                    .ifPresent(body -> newest.put(
+                            row.id(),
+                            new Entry<>(
                                     row.id(),
-                                    new Entry<>(
-                                            row.id(),
-                                            body,
-                                            row.body().isEmpty(),
-                                            before == null ? row.at() : before.addedAt(),
-                                            row.at())));
+                                    body,
+                                    row.body().isEmpty(),
+                                    before == null ? row.at() : before.addedAt(),
+                                    row.at())));
         }
         return newest;
     }
@@ -160,27 +154,26 @@ public final class Entries<T> {
 
     /// The number of rows. Unlike [#newest], it survives a move to another computer.
     public int count() {
-        return store.read(handle ->
-                handle.createQuery("select count(*)" + OF)
-                        .bind("person", person.n())
-                        .bind("kind", kind.word())
-                        .mapTo(Integer.class)
-                        .one());
+        return store.read(handle -> handle.createQuery("select count(*)" + OF)
+                .bind("person", person.n())
+                .bind("kind", kind.word())
+                .mapTo(Integer.class)
+                .one());
     }
 
     private long readNewest() {
-        return store.read(handle ->
-                handle.createQuery("select coalesce(max(n), 0)" + OF)
-                        .bind("person", person.n())
-                        .bind("kind", kind.word())
-                        .mapTo(Long.class)
-                        .one());
+        return store.read(handle -> handle.createQuery("select coalesce(max(n), 0)" + OF)
+                .bind("person", person.n())
+                .bind("kind", kind.word())
+                .mapTo(Long.class)
+                .one());
     }
 
     /// Adds something, or replaces it. Does nothing if that's what counts already.
     public void put(String id, T body, Instant at) {
         store.together(() -> {
-            if (find(id).filter(old -> !old.removed() && old.body().equals(body)).isEmpty()) {
+            if (find(id).filter(old -> !old.removed() && old.body().equals(body))
+                    .isEmpty()) {
                 add(id, Optional.of(body), at);
             }
         });
@@ -197,16 +190,12 @@ public final class Entries<T> {
         List<T> added = new ArrayList<>();
         bodies.forEach((id, body) -> {
             String json = kind.write(body);
-            batches.add(
-                    json.length(),
-                    (_, statements) -> {
-                        if (used.add(id)) {
-                            batches.insert(
-                                    statements,
-                                    new EntryMerge.Row(kind.word(), id, json, at.toEpochMilli()));
-                            added.add(body);
-                        }
-                    });
+            batches.add(json.length(), (_, statements) -> {
+                if (used.add(id)) {
+                    batches.insert(statements, new EntryMerge.Row(kind.word(), id, json, at.toEpochMilli()));
+                    added.add(body);
+                }
+            });
         });
         batches.write();
         return added;
@@ -240,19 +229,17 @@ public final class Entries<T> {
 
     private Instant add(String id, Optional<T> body, Instant now) {
         return store.write(handle -> {
-            Instant at =
-                    handle.createQuery("select coalesce(max(at), -1) + 1" + OF + "and id = :id")
-                            .bind("person", person.n())
-                            .bind("kind", kind.word())
-                            .bind("id", id)
-                            .mapTo(Long.class)
-                            .map(next -> Math.max(next, now.toEpochMilli()))
-                            .map(next -> Math.min(next, RecordJson.TIME_END.toEpochMilli() - 1))
-                            .map(Instant::ofEpochMilli)
-                            .one();
-            handle.createUpdate(
-                            "insert into entries (person, kind, id, body, at)"
-                                    + " values (:person, :kind, :id, :body, :at)")
+            Instant at = handle.createQuery("select coalesce(max(at), -1) + 1" + OF + "and id = :id")
+                    .bind("person", person.n())
+                    .bind("kind", kind.word())
+                    .bind("id", id)
+                    .mapTo(Long.class)
+                    .map(next -> Math.max(next, now.toEpochMilli()))
+                    .map(next -> Math.min(next, RecordJson.TIME_END.toEpochMilli() - 1))
+                    .map(Instant::ofEpochMilli)
+                    .one();
+            handle.createUpdate("insert into entries (person, kind, id, body, at)"
+                            + " values (:person, :kind, :id, :body, :at)")
                     .bind("person", person.n())
                     .bind("kind", kind.word())
                     .bind("id", id)

@@ -19,17 +19,16 @@ import org.jspecify.annotations.Nullable;
 /// the later version counts, so that two computers agree.
 final class EntryMerge {
     /// What people write themselves, and would miss.
-    private static final Set<Kind<?>> WRITTEN =
-            Set.of(
-                    Kind.STORY,
-                    Kind.APPLICATION,
-                    Kind.OFFER,
-                    Kind.DATA_POINT,
-                    Kind.WISHES,
-                    Kind.OWN_EXERCISE,
-                    Kind.OWN_CARD,
-                    Kind.WIN,
-                    Kind.SIGNATURE);
+    private static final Set<Kind<?>> WRITTEN = Set.of(
+            Kind.STORY,
+            Kind.APPLICATION,
+            Kind.OFFER,
+            Kind.DATA_POINT,
+            Kind.WISHES,
+            Kind.OWN_EXERCISE,
+            Kind.OWN_CARD,
+            Kind.WIN,
+            Kind.SIGNATURE);
 
     /// @param body JSON; null if the row removes something
     /// @param at in milliseconds since 1970
@@ -58,8 +57,7 @@ final class EntryMerge {
 
         /// Onsite computes these, so two computers can differ without anybody's edit.
         private boolean isComputed() {
-            return kind.equals(Kind.DAY.word())
-                    || kind.equals(Kind.DONE.word()) && !id.contains("@");
+            return kind.equals(Kind.DAY.word()) || kind.equals(Kind.DONE.word()) && !id.contains("@");
         }
     }
 
@@ -149,15 +147,13 @@ final class EntryMerge {
         List<Row> same = ours.stream().filter(each -> each.at() == row.at()).toList();
         // Of a transcript, only the latest row stays.
         boolean erased =
-                row.kind().equals(Kind.TRANSCRIPT.word())
-                        && ours.stream().anyMatch(each -> each.at() > row.at());
+                row.kind().equals(Kind.TRANSCRIPT.word()) && ours.stream().anyMatch(each -> each.at() > row.at());
         if (erased || same.stream().anyMatch(row::says)) {
             return;
         }
         // An earlier version of something written changes nothing here.
         boolean outdated =
-                WRITTEN.contains(Kind.of(row.kind()))
-                        && ours.stream().anyMatch(each -> each.at() > row.at());
+                WRITTEN.contains(Kind.of(row.kind())) && ours.stream().anyMatch(each -> each.at() > row.at());
         if (same.isEmpty() && outdated) {
             return;
         }

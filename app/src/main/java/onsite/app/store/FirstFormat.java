@@ -46,7 +46,7 @@ final class FirstFormat {
             case "submissions" -> submission(json);
             case "drafts" -> draft(values(json).getOrDefault("problem", ""), json);
             case "sessionCode" ->
-                    draft(json.path("session").asText() + "/" + json.path("item").asText(), json);
+                draft(json.path("session").asText() + "/" + json.path("item").asText(), json);
             default -> List.of(new Row(table(list), values(json)));
         };
     }
@@ -87,12 +87,11 @@ final class FirstFormat {
 
     private static Map<String, Object> values(JsonNode json) {
         Map<String, Object> values = new LinkedHashMap<>();
-        json.properties()
-                .forEach(field -> {
-                    if (!field.getValue().isNull()) {
-                        values.put(column(field.getKey()), value(field.getKey(), field.getValue()));
-                    }
-                });
+        json.properties().forEach(field -> {
+            if (!field.getValue().isNull()) {
+                values.put(column(field.getKey()), value(field.getKey(), field.getValue()));
+            }
+        });
         return values;
     }
 

@@ -33,19 +33,15 @@ final class ForkedApplications {
         List<Conflict> conflicts = new ArrayList<>();
         byApplication(file)
                 .forEach((id, theirs) ->
-                        fork(id, here.getOrDefault(id, List.of()), theirs)
-                                .ifPresent(conflicts::add));
+                        fork(id, here.getOrDefault(id, List.of()), theirs).ifPresent(conflicts::add));
         return conflicts;
     }
 
     private static Map<String, List<Row>> byApplication(List<Row> rows) {
         return rows.stream()
                 .filter(row -> row.kind().equals(KIND))
-                .collect(
-                        Collectors.groupingBy(
-                                row -> Applications.application(row.id()),
-                                LinkedHashMap::new,
-                                Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        row -> Applications.application(row.id()), LinkedHashMap::new, Collectors.toList()));
     }
 
     private static Optional<Conflict> fork(String id, List<Row> ourRows, List<Row> theirRows) {
@@ -67,16 +63,17 @@ final class ForkedApplications {
         boolean overtaken = there.at().isAfter(here.at());
         Application hidden = (overtaken ? here : there).after();
         // Sending an email is a step, too, but often changes nothing that could get lost.
-        boolean isUnchanged =
-                ours.reversed().stream()
-                        .filter(step -> theirIds.contains(step.id()))
-                        .limit(1)
-                        .anyMatch(shared -> shared.entered().after().equals(hidden));
+        boolean isUnchanged = ours.reversed().stream()
+                .filter(step -> theirIds.contains(step.id()))
+                .limit(1)
+                .anyMatch(shared -> shared.entered().after().equals(hidden));
         if (isUnchanged || here.after().equals(there.after())) {
             return Optional.empty();
         }
-        List<Row> unknown =
-                theirRows.stream().filter(row -> !ourIds.contains(row.id())).distinct().toList();
+        List<Row> unknown = theirRows.stream()
+                .filter(row -> !ourIds.contains(row.id()))
+                .distinct()
+                .toList();
         return Optional.of(new Conflict(state(id, here), state(id, there), overtaken, unknown));
     }
 

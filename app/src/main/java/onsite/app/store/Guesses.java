@@ -21,23 +21,19 @@ public final class Guesses {
     public boolean allow(String email, Instant now) {
         String target = Tickets.hash(email);
         return store.write(handle -> {
-            handle.execute("delete from guesses where at <= ?", now.minus(WINDOW).toEpochMilli());
-            int recent =
-                    handle.select("select count(*) from guesses where target = ?", target)
-                            .mapTo(Integer.class)
-                            .one();
+            handle.execute(
+                    "delete from guesses where at <= ?", now.minus(WINDOW).toEpochMilli());
+            int recent = handle.select("select count(*) from guesses where target = ?", target)
+                    .mapTo(Integer.class)
+                    .one();
             if (recent < ALLOWED) {
-                handle.execute(
-                        "insert into guesses (target, at) values (?, ?)",
-                        target,
-                        now.toEpochMilli());
+                handle.execute("insert into guesses (target, at) values (?, ?)", target, now.toEpochMilli());
             }
             return recent < ALLOWED;
         });
     }
 
     public void forget(String email) {
-        store.write(handle ->
-                handle.execute("delete from guesses where target = ?", Tickets.hash(email)));
+        store.write(handle -> handle.execute("delete from guesses where target = ?", Tickets.hash(email)));
     }
 }

@@ -18,10 +18,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param directory after [#open], it exists, and files can be written in it
 public record Home(Path directory) {
-    private static final Set<PosixFilePermission> FOLDER =
-            PosixFilePermissions.fromString("rwx------");
-    private static final Set<PosixFilePermission> FILE =
-            PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> FOLDER = PosixFilePermissions.fromString("rwx------");
+    private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
 
     /// Only names the folder, which may not exist. Loads no library, so this class has no static
     /// logger.
@@ -81,8 +79,7 @@ public record Home(Path directory) {
             // Another Onsite process has deleted it.
         } catch (IOException e) {
             // Some file systems have no permissions, and some folders belong to other users.
-            LoggerFactory.getLogger(Home.class)
-                    .warn("other users may be able to read {}: {}", path, e.getMessage());
+            LoggerFactory.getLogger(Home.class).warn("other users may be able to read {}: {}", path, e.getMessage());
         }
     }
 

@@ -23,9 +23,7 @@ public final class InterviewLog {
 
     /// The name of an exercise in this log: a problem's slug, or one such as `object-parking-lot`.
     public static Slug name(ExerciseId exercise) {
-        return exercise.is(ExerciseId.PROBLEM)
-                ? exercise.slug()
-                : new Slug(exercise.kind() + "-" + exercise.slug());
+        return exercise.is(ExerciseId.PROBLEM) ? exercise.slug() : new Slug(exercise.kind() + "-" + exercise.slug());
     }
 
     /// What was done.
@@ -73,7 +71,8 @@ public final class InterviewLog {
     /// The problems whose editorial was opened before they were solved.
     public Set<Slug> openedEditorials() {
         return steps.rows("order by n", Map.of()).stream()
-                .filter(row -> row.body().filter(s -> s.kind() == Help.EDITORIAL).isPresent())
+                .filter(row ->
+                        row.body().filter(s -> s.kind() == Help.EDITORIAL).isPresent())
                 .filter(row -> Slug.isSlug(row.id()))
                 .map(row -> new Slug(row.id()))
                 .collect(Collectors.toSet());

@@ -35,11 +35,10 @@ public final class Jobs {
     /// A minute early, so that a job is due for a worker whose clock is a little behind.
     private static final String DUE = "clock_timestamp() - interval '1 minute'";
 
-    private static final String STRANDED =
-            "not exists (select 1 from machines m where m.edition = jobs.edition"
-                    + " and jobs.language = any (string_to_array(m.languages, ' ')) and "
-                    + Machines.ALIVE
-                    + ")";
+    private static final String STRANDED = "not exists (select 1 from machines m where m.edition = jobs.edition"
+            + " and jobs.language = any (string_to_array(m.languages, ' ')) and "
+            + Machines.ALIVE
+            + ")";
 
     private final Store store;
 
@@ -79,23 +78,21 @@ public final class Jobs {
     /// @return how many jobs its owner has now
     public int add(SubmissionId id, Submission submission, String edition) {
         return store.write(handle -> {
-            handle.createUpdate(
-                            "insert into jobs (task_name, task_instance, execution_time, priority,"
-                                    + " picked, version, person, edition, language, timed, added)"
-                                    + " select :task, s.id, "
-                                    + DUE
-                                    + ", -(select count(*) from jobs where person = s.person),"
-                                    + " false, 1, s.person, :edition, s.language, :timed, now()"
-                                    + " from submissions s where s.id = :id on conflict do nothing")
+            handle.createUpdate("insert into jobs (task_name, task_instance, execution_time, priority,"
+                            + " picked, version, person, edition, language, timed, added)"
+                            + " select :task, s.id, "
+                            + DUE
+                            + ", -(select count(*) from jobs where person = s.person),"
+                            + " false, 1, s.person, :edition, s.language, :timed, now()"
+                            + " from submissions s where s.id = :id on conflict do nothing")
                     .bind("task", TASK)
                     .bind("id", id)
                     .bind("edition", edition)
                     .bind("timed", isTimed(submission) ? 1 : 0)
                     .execute();
             store.signals().send(ADDED, String.valueOf(isTimed(submission)));
-            return handle.createQuery(
-                            "select count(*) from jobs where person ="
-                                    + " (select person from submissions where id = :id)")
+            return handle.createQuery("select count(*) from jobs where person ="
+                            + " (select person from submissions where id = :id)")
                     .bind("id", id)
                     .mapTo(Integer.class)
                     .one();
@@ -126,53 +123,47 @@ public final class Jobs {
     }
 
     private static void remove(Handle handle, SubmissionId id) {
-        handle.createUpdate(
-                        "with done as (delete from jobs where task_instance = :id"
-                                + " returning person, priority)"
-                                + " update jobs set priority = jobs.priority + 1,"
-                                + " execution_time = greatest(execution_time, "
-                                + DUE
-                                + ") from done"
-                                + " where jobs.person = done.person and jobs.priority < done.priority")
+        handle.createUpdate("with done as (delete from jobs where task_instance = :id"
+                        + " returning person, priority)"
+                        + " update jobs set priority = jobs.priority + 1,"
+                        + " execution_time = greatest(execution_time, "
+                        + DUE
+                        + ") from done"
+                        + " where jobs.person = done.person and jobs.priority < done.priority")
                 .bind("id", id)
                 .execute();
     }
 
     public boolean has(SubmissionId id) {
-        return store.read(handle ->
-                handle.select("select 1 from jobs where task_instance = ?", id)
-                        .mapTo(Integer.class)
-                        .findFirst()
-                        .isPresent());
+        return store.read(handle -> handle.select("select 1 from jobs where task_instance = ?", id)
+                .mapTo(Integer.class)
+                .findFirst()
+                .isPresent());
     }
 
     /// Every job, in the order in which workers take them.
     public List<Job> all() {
-        return store.read(handle ->
-                handle.createQuery(
-                                "select task_instance, picked, row_number() over (partition by"
-                                        + " picked, timed order by priority desc, execution_time) - 1,"
-                                        + " extract(epoch from now() - added) * 1000, "
-                                        + STRANDED
-                                        + " from jobs order by priority desc, execution_time")
-                        .map((row, _) ->
-                                new Job(
-                                        new SubmissionId(row.getString(1)),
-                                        row.getBoolean(2),
-                                        row.getInt(3),
-                                        Duration.ofMillis((long) row.getDouble(4)),
-                                        row.getBoolean(5)))
-                        .list());
+        return store.read(handle -> handle.createQuery("select task_instance, picked, row_number() over (partition by"
+                        + " picked, timed order by priority desc, execution_time) - 1,"
+                        + " extract(epoch from now() - added) * 1000, "
+                        + STRANDED
+                        + " from jobs order by priority desc, execution_time")
+                .map((row, _) -> new Job(
+                        new SubmissionId(row.getString(1)),
+                        row.getBoolean(2),
+                        row.getInt(3),
+                        Duration.ofMillis((long) row.getDouble(4)),
+                        row.getBoolean(5)))
+                .list());
     }
 
     /// Moves jobs to this edition if no server or worker has theirs anymore, as after an upgrade.
     public void adopt(String edition) {
-        store.write(handle ->
-                handle.createUpdate(
-                                "update jobs set edition = :edition where not picked and edition not in"
-                                        + " (select edition from machines m where "
-                                        + Machines.ALIVE
-                                        + ")")
+        store.write(
+                handle -> handle.createUpdate("update jobs set edition = :edition where not picked and edition not in"
+                                + " (select edition from machines m where "
+                                + Machines.ALIVE
+                                + ")")
                         .bind("edition", edition)
                         .execute());
     }

@@ -6,15 +6,13 @@ import java.util.stream.Collectors;
 /// Everything that one person did. There is no other way to it.
 public final class Journal {
     /// Asks for each kind, because that's what the index knows without reading every entry.
-    private static final String NEWEST =
-            Kind.all().stream()
-                    .map(kind -> "('" + kind.word() + "')")
-                    .collect(
-                            Collectors.joining(
-                                    ", ",
-                                    "with kinds (kind) as (values ",
-                                    ") select coalesce(max((select max(n) from entries e where"
-                                            + " e.person = :person and e.kind = k.kind)), 0) from kinds k"));
+    private static final String NEWEST = Kind.all().stream()
+            .map(kind -> "('" + kind.word() + "')")
+            .collect(Collectors.joining(
+                    ", ",
+                    "with kinds (kind) as (values ",
+                    ") select coalesce(max((select max(n) from entries e where"
+                            + " e.person = :person and e.kind = k.kind)), 0) from kinds k"));
 
     private final Store store;
     private final Person person;
@@ -79,8 +77,10 @@ public final class Journal {
     }
 
     private long readNewest() {
-        return store.read(handle ->
-                handle.createQuery(NEWEST).bind("person", person.n()).mapTo(Long.class).one());
+        return store.read(handle -> handle.createQuery(NEWEST)
+                .bind("person", person.n())
+                .mapTo(Long.class)
+                .one());
     }
 
     /// Stores everything that `changes` adds, or nothing.

@@ -20,8 +20,7 @@ final class JudgementSpans {
 
     private static final int BYTES_MAX = 8 << 20;
 
-    private static final JsonParser.Feature TRAILING_COMMA =
-            JsonReadFeature.ALLOW_TRAILING_COMMA.mappedFeature();
+    private static final JsonParser.Feature TRAILING_COMMA = JsonReadFeature.ALLOW_TRAILING_COMMA.mappedFeature();
 
     private final RandomAccessFile file;
 

@@ -26,8 +26,7 @@ public record Kind<T>(String word, Class<T> type) {
     static final Kind<InterviewLog.Step> HELP = kind("help", InterviewLog.Step.class);
 
     static final Kind<SessionLog.Happened> SESSION = kind("session", SessionLog.Happened.class);
-    static final Kind<Applications.Entered> APPLICATION =
-            kind("application", Applications.Entered.class);
+    static final Kind<Applications.Entered> APPLICATION = kind("application", Applications.Entered.class);
 
     /// How the person signs emails.
     public static final Kind<Text> SIGNATURE = kind("signature", Text.class);
@@ -85,8 +84,7 @@ public record Kind<T>(String word, Class<T> type) {
 
         public Text {
             if (text.length() > CHARACTERS_MAX) {
-                throw new IllegalArgumentException(
-                        "a text can have at most " + CHARACTERS_MAX + " characters");
+                throw new IllegalArgumentException("a text can have at most " + CHARACTERS_MAX + " characters");
             }
         }
     }
@@ -112,8 +110,7 @@ public record Kind<T>(String word, Class<T> type) {
 
     /// @throws IllegalArgumentException if the record refuses it; the message says why
     T read(String body) {
-        Optional<T> quickly =
-                type == Done.class ? DoneText.read(body).map(type::cast) : Optional.empty();
+        Optional<T> quickly = type == Done.class ? DoneText.read(body).map(type::cast) : Optional.empty();
         return quickly.orElseGet(() -> RecordJson.read(body, type));
     }
 

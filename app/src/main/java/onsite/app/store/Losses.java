@@ -24,31 +24,23 @@ public record Losses(List<String> lost, boolean complete, int rescued) {
     /// @param index that has the columns of both
     private record Source(String table, String key, String line, String index) {}
 
-    private static final List<Source> SOURCES =
-            List.of(
-                    new Source(
-                            "submissions",
-                            "n",
-                            "'a submission for ' || exercise || ', '"
-                                    + " || strftime('%Y-%m-%d %H:%M UTC', at / 1000, 'unixepoch')",
-                            "submissions_standings"),
-                    new Source(
-                            "judgements",
-                            "submission",
-                            "'the verdict on submission ' || submission",
-                            "judgements_by_verdict"),
-                    new Source(
-                            "entries",
-                            "n",
-                            "case when kind <> 'done' then 'a saved ' || replace(kind, '-', ' ') || ' entry'"
-                                    + " when id like 'card:%' then 'a card review' else 'a rating' end"
-                                    + " || case id when '' then '' else ' (' || id || ')' end",
-                            "entries_of_id"),
-                    new Source(
-                            "drafts",
-                            "n",
-                            "'a version of your ' || language || ' draft for ' || place",
-                            "drafts_of"));
+    private static final List<Source> SOURCES = List.of(
+            new Source(
+                    "submissions",
+                    "n",
+                    "'a submission for ' || exercise || ', '"
+                            + " || strftime('%Y-%m-%d %H:%M UTC', at / 1000, 'unixepoch')",
+                    "submissions_standings"),
+            new Source(
+                    "judgements", "submission", "'the verdict on submission ' || submission", "judgements_by_verdict"),
+            new Source(
+                    "entries",
+                    "n",
+                    "case when kind <> 'done' then 'a saved ' || replace(kind, '-', ' ') || ' entry'"
+                            + " when id like 'card:%' then 'a card review' else 'a rating' end"
+                            + " || case id when '' then '' else ' (' || id || ')' end",
+                    "entries_of_id"),
+            new Source("drafts", "n", "'a version of your ' || language || ' draft for ' || place", "drafts_of"));
 
     public Losses {
         lost = List.copyOf(lost);
@@ -60,14 +52,12 @@ public record Losses(List<String> lost, boolean complete, int rescued) {
         int rescued = 0;
         for (Source source : SOURCES) {
             Map<String, String> had = new LinkedHashMap<>();
-            complete &=
-                    read(damaged, source, "indexed by " + source.index(), had)
-                            || read(damaged, source, "not indexed", had);
-            List<String> keys =
-                    recovered
-                            .createQuery("select " + source.key() + " from " + source.table())
-                            .mapTo(String.class)
-                            .list();
+            complete &= read(damaged, source, "indexed by " + source.index(), had)
+                    || read(damaged, source, "not indexed", had);
+            List<String> keys = recovered
+                    .createQuery("select " + source.key() + " from " + source.table())
+                    .mapTo(String.class)
+                    .list();
             keys.forEach(had::remove);
             lost.addAll(had.values());
             rescued += keys.size();
@@ -83,15 +73,12 @@ public record Losses(List<String> lost, boolean complete, int rescued) {
                 Statement statement = connection.createStatement()) {
             statement.execute("pragma writable_schema = on"); // tolerates a file that's too short
             statement.execute("pragma cell_size_check = on");
-            try (ResultSet rows =
-                    statement.executeQuery(
-                            "select %s, %s from %s %s"
-                                    .formatted(source.key(), source.line(), source.table(), how))) {
+            try (ResultSet rows = statement.executeQuery(
+                    "select %s, %s from %s %s".formatted(source.key(), source.line(), source.table(), how))) {
                 while (rows.next()) {
                     had.put(
                             String.valueOf(rows.getString(1)),
-                            Objects.requireNonNullElse(
-                                            rows.getString(2), "one of your " + source.table())
+                            Objects.requireNonNullElse(rows.getString(2), "one of your " + source.table())
                                     .replaceAll("\\p{Cc}", "?"));
                 }
             }

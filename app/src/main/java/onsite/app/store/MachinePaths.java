@@ -15,29 +15,24 @@ final class MachinePaths {
     private static final String FOLDER = "folder";
 
     /// The texts of a judgement that can quote a stack trace or an error of the system.
-    private static final Pattern QUOTING =
-            Pattern.compile("\"(?:message|printed)\" ?: ?\"(?:[^\"\\\\]++|\\\\.)*+\"");
+    private static final Pattern QUOTING = Pattern.compile("\"(?:message|printed)\" ?: ?\"(?:[^\"\\\\]++|\\\\.)*+\"");
 
     private final Pattern path;
 
     /// @param data the data folder
     MachinePaths(Path data) {
-        String roots =
-                Stream.concat(
-                                Stream.of(data),
-                                Stream.of("user.home", "java.home", "onsite.content")
-                                        .map(name -> Path.of(System.getProperty(name, ""))))
-                        .filter(root -> root.isAbsolute() && root.getNameCount() > 0)
-                        .map(root ->
-                                Pattern.quote(root.toString()) + "(?![\\w.-])(?:/[\\w.@+-]++)*+|")
-                        .collect(Collectors.joining());
+        String roots = Stream.concat(
+                        Stream.of(data),
+                        Stream.of("user.home", "java.home", "onsite.content")
+                                .map(name -> Path.of(System.getProperty(name, ""))))
+                .filter(root -> root.isAbsolute() && root.getNameCount() > 0)
+                .map(root -> Pattern.quote(root.toString()) + "(?![\\w.-])(?:/[\\w.@+-]++)*+|")
+                .collect(Collectors.joining());
         // In JSON, a path at the start of a line follows the n of \n.
-        this.path =
-                Pattern.compile(
-                        "(?:(?<![\\w./:…-])|(?<=\\\\[nt]))(?:"
-                                + roots
-                                + "(?:/[\\w.@+-]++(?=/))++/[\\w.-]+\\.(?:py|go|java|jar|s)\\b"
-                                + "|(?:/[\\w.@+-]++(?=/))*?/onsite-[\\w.-]++(?:/[\\w.@+-]++)*+)");
+        this.path = Pattern.compile("(?:(?<![\\w./:…-])|(?<=\\\\[nt]))(?:"
+                + roots
+                + "(?:/[\\w.@+-]++(?=/))++/[\\w.-]+\\.(?:py|go|java|jar|s)\\b"
+                + "|(?:/[\\w.@+-]++(?=/))*?/onsite-[\\w.-]++(?:/[\\w.@+-]++)*+)");
     }
 
     private static String shortened(String path) {
@@ -53,8 +48,7 @@ final class MachinePaths {
 
     private String outOf(MatchResult text) {
         return Matcher.quoteReplacement(
-                path.matcher(text.group())
-                        .replaceAll(found -> Matcher.quoteReplacement(shortened(found.group()))));
+                path.matcher(text.group()).replaceAll(found -> Matcher.quoteReplacement(shortened(found.group()))));
     }
 
     /// An assisted round records the folder in which the candidate's editor works.

@@ -27,8 +27,7 @@ public final class Machines {
     /// @param edition identifies its program and its content
     /// @param cores 0 for a server; a server that judges is a worker, too
     /// @param busy the share of its cores that were in use lately, from 0 to 1
-    public record Machine(
-            String name, String edition, Set<Language> languages, int cores, double busy) {
+    public record Machine(String name, String edition, Set<Language> languages, int cores, double busy) {
         public Machine {
             languages = Set.copyOf(languages);
         }
@@ -36,26 +35,22 @@ public final class Machines {
 
     /// @return the database's time
     public Instant renew(Machine machine) {
-        return store.read(handle ->
-                handle.createQuery(
-                                "with forgotten as (delete from machines"
-                                        + " where seen < now() - interval '1 day' and name <> :name)"
-                                        + " insert into machines (name, edition, languages, cores, busy, seen)"
-                                        + " values (:name, :edition, :languages, :cores, :busy, now())"
-                                        + " on conflict (name) do update set seen = excluded.seen,"
-                                        + " busy = excluded.busy, languages = excluded.languages"
-                                        + " returning seen")
-                        .bind("name", machine.name())
-                        .bind("edition", machine.edition())
-                        .bind(
-                                "languages",
-                                machine.languages().stream()
-                                        .map(Language::id)
-                                        .collect(Collectors.joining(" ")))
-                        .bind("cores", machine.cores())
-                        .bind("busy", machine.busy())
-                        .map((row, _) -> row.getObject(1, OffsetDateTime.class).toInstant())
-                        .one());
+        return store.read(handle -> handle.createQuery("with forgotten as (delete from machines"
+                        + " where seen < now() - interval '1 day' and name <> :name)"
+                        + " insert into machines (name, edition, languages, cores, busy, seen)"
+                        + " values (:name, :edition, :languages, :cores, :busy, now())"
+                        + " on conflict (name) do update set seen = excluded.seen,"
+                        + " busy = excluded.busy, languages = excluded.languages"
+                        + " returning seen")
+                .bind("name", machine.name())
+                .bind("edition", machine.edition())
+                .bind(
+                        "languages",
+                        machine.languages().stream().map(Language::id).collect(Collectors.joining(" ")))
+                .bind("cores", machine.cores())
+                .bind("busy", machine.busy())
+                .map((row, _) -> row.getObject(1, OffsetDateTime.class).toInstant())
+                .one());
     }
 
     public void leave(String name) {
@@ -63,18 +58,15 @@ public final class Machines {
     }
 
     public List<Machine> living() {
-        return store.read(handle ->
-                handle.createQuery(
-                                "select name, edition, languages, cores, busy from machines m where "
-                                        + ALIVE)
-                        .map((row, _) ->
-                                new Machine(
-                                        row.getString(1),
-                                        row.getString(2),
-                                        languages(row.getString(3)),
-                                        row.getInt(4),
-                                        row.getDouble(5)))
-                        .list());
+        return store.read(handle -> handle.createQuery(
+                        "select name, edition, languages, cores, busy from machines m where " + ALIVE)
+                .map((row, _) -> new Machine(
+                        row.getString(1),
+                        row.getString(2),
+                        languages(row.getString(3)),
+                        row.getInt(4),
+                        row.getDouble(5)))
+                .list());
     }
 
     private static Set<Language> languages(String ids) {

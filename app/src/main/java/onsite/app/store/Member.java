@@ -7,5 +7,4 @@ import java.util.Optional;
 ///
 /// @param name as others see it; two members may have the same
 /// @param email with which they sign in; empty if they use the group's provider
-public record Member(
-        Person person, String name, Role role, Optional<String> email, Instant joined) {}
+public record Member(Person person, String name, Role role, Optional<String> email, Instant joined) {}

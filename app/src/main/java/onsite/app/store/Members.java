@@ -37,8 +37,7 @@ public final class Members {
     /// Whom a ticket belongs to, if it's still valid.
     public Optional<Member> holding(Ticket.Kind kind, String secret, Instant now) {
         return where(
-                        "person = (select person from tickets where hash = ? and kind = ?"
-                                + " and expires > ?)",
+                        "person = (select person from tickets where hash = ? and kind = ?" + " and expires > ?)",
                         Tickets.hash(secret),
                         kind.word(),
                         now.toEpochMilli())
@@ -47,10 +46,9 @@ public final class Members {
     }
 
     private List<Member> where(String condition, Object... values) {
-        return store.read(handle ->
-                handle.select("select * from members where " + condition, values)
-                        .map(Members::member)
-                        .list());
+        return store.read(handle -> handle.select("select * from members where " + condition, values)
+                .map(Members::member)
+                .list());
     }
 
     private static Member member(ResultSet row, StatementContext unused) throws SQLException {
@@ -78,26 +76,17 @@ public final class Members {
 
     /// The hash of a member's password.
     public Optional<String> password(Person person) {
-        return store.read(handle ->
-                handle.select("select password from members where person = ?", person.n())
-                        .mapTo(String.class)
-                        .findOne());
+        return store.read(handle -> handle.select("select password from members where person = ?", person.n())
+                .mapTo(String.class)
+                .findOne());
     }
 
     public void setPassword(Person person, String email, String hash) {
-        change(
-                "update members set email = ?, password = ? where person = ?",
-                email,
-                hash,
-                person.n());
+        change("update members set email = ?, password = ? where person = ?", email, hash, person.n());
     }
 
     public void setSubject(Person person, String issuer, String subject) {
-        change(
-                "update members set issuer = ?, subject = ? where person = ?",
-                issuer,
-                subject,
-                person.n());
+        change("update members set issuer = ?, subject = ? where person = ?", issuer, subject, person.n());
     }
 
     public void setEmail(Person person, String email) {
@@ -118,8 +107,7 @@ public final class Members {
         store.together(() -> {
             new RoundLinks(store).deleteAll(person);
             change(
-                    "delete from judgements where submission in"
-                            + " (select id from submissions where person = ?)",
+                    "delete from judgements where submission in" + " (select id from submissions where person = ?)",
                     person.n());
             for (String table : List.of("submissions", "drafts", "entries", "tickets", "members")) {
                 change("delete from " + table + " where person = ?", person.n());

@@ -21,8 +21,7 @@ final class Newer {
     /// @throws StoreUnusable if the tables are newer than ours
     static void refuse(Path database, String version) {
         if (new BigDecimal(version).compareTo(new BigDecimal(Migrations.NEWEST)) > 0) {
-            throw StoreUnusable.newer(
-                    database, "its format is " + version + ", not " + Migrations.NEWEST);
+            throw StoreUnusable.newer(database, "its format is " + version + ", not " + Migrations.NEWEST);
         }
     }
 
@@ -31,13 +30,12 @@ final class Newer {
         // Jumps from kind to kind in the index, however many entries there are.
         record Shelf(long person, String kind) {}
         return handle
-                .createQuery(
-                        "with recursive kinds (person, kind) as ("
-                                + "select p.n, (select min(kind) from entries where person = p.n) from people p"
-                                + " union all select k.person, (select min(kind) from entries e"
-                                + " where e.person = k.person and e.kind > k.kind)"
-                                + " from kinds k where k.kind is not null)"
-                                + " select person, kind from kinds where kind is not null")
+                .createQuery("with recursive kinds (person, kind) as ("
+                        + "select p.n, (select min(kind) from entries where person = p.n) from people p"
+                        + " union all select k.person, (select min(kind) from entries e"
+                        + " where e.person = k.person and e.kind > k.kind)"
+                        + " from kinds k where k.kind is not null)"
+                        + " select person, kind from kinds where kind is not null")
                 .map((row, _) -> new Shelf(row.getLong(1), row.getString(2)))
                 .list()
                 .stream()
@@ -61,9 +59,7 @@ final class Newer {
                 .stream()
                 .flatMap(body -> unknownField(Kind.of(word), body).stream())
                 .findFirst()
-                .map(field ->
-                        "its %s entries have the unknown field %s"
-                                .formatted(word, Legible.quoted(field)));
+                .map(field -> "its %s entries have the unknown field %s".formatted(word, Legible.quoted(field)));
     }
 
     private static Optional<String> unknownField(Kind<?> kind, String body) {

@@ -37,14 +37,8 @@ final class Opening {
             return new Store(
                     engine,
                     source,
-                    engine instanceof Sqlite
-                            ? Optional.of(DataFile.watch(engine.place()))
-                            : Optional.empty());
-        } catch (FlywayException
-                | PoolInitializationException
-                | StoreException
-                | SQLException
-                | IOException e) {
+                    engine instanceof Sqlite ? Optional.of(DataFile.watch(engine.place())) : Optional.empty());
+        } catch (FlywayException | PoolInitializationException | StoreException | SQLException | IOException e) {
             if (source != null) {
                 source.close();
             }

@@ -5,13 +5,9 @@ public record OwnCard(String question, String answer) {
     public static final int CHARACTERS_MAX = 10_000;
 
     public OwnCard {
-        if (question.isBlank()
-                || answer.isBlank()
-                || Math.max(question.length(), answer.length()) > CHARACTERS_MAX) {
+        if (question.isBlank() || answer.isBlank() || Math.max(question.length(), answer.length()) > CHARACTERS_MAX) {
             throw new IllegalArgumentException(
-                    "a card needs a question and an answer of at most "
-                            + CHARACTERS_MAX
-                            + " characters each");
+                    "a card needs a question and an answer of at most " + CHARACTERS_MAX + " characters each");
         }
     }
 }

@@ -16,39 +16,29 @@ import onsite.exercise.Slug;
 /// @param minutes that it takes, from 1 to 600
 /// @param at when it was added
 public record OwnExercise(
-        String id,
-        String name,
-        String link,
-        String topic,
-        Difficulty difficulty,
-        int minutes,
-        Instant at) {
+        String id, String name, String link, String topic, Difficulty difficulty, int minutes, Instant at) {
     public static final int NAME_MAX = 120;
     public static final int LINK_MAX = 500;
     public static final int MINUTES_MAX = 600;
 
     public OwnExercise {
         if (!Slug.isSlug(id)) {
-            throw new IllegalArgumentException(
-                    Legible.quoted(id) + " is not the id of an exercise");
+            throw new IllegalArgumentException(Legible.quoted(id) + " is not the id of an exercise");
         }
         if (name.isBlank() || name.length() > NAME_MAX) {
-            throw new IllegalArgumentException(
-                    "An exercise needs a name of at most " + NAME_MAX + " characters");
+            throw new IllegalArgumentException("An exercise needs a name of at most " + NAME_MAX + " characters");
         }
         if (!link.isEmpty() && !isLink(link)) {
-            throw new IllegalArgumentException(
-                    Legible.quoted(link)
-                            + " is not a link. Links start with https:// or http:// and have at most "
-                            + LINK_MAX
-                            + " characters");
+            throw new IllegalArgumentException(Legible.quoted(link)
+                    + " is not a link. Links start with https:// or http:// and have at most "
+                    + LINK_MAX
+                    + " characters");
         }
         if (topic.length() > 60) {
             throw new IllegalArgumentException("A topic has at most 60 characters");
         }
         if (minutes < 1 || minutes > MINUTES_MAX) {
-            throw new IllegalArgumentException(
-                    "An exercise takes 1 to " + MINUTES_MAX + " minutes, not " + minutes);
+            throw new IllegalArgumentException("An exercise takes 1 to " + MINUTES_MAX + " minutes, not " + minutes);
         }
     }
 

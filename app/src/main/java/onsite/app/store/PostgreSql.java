@@ -59,18 +59,16 @@ record PostgreSql(DatabaseUrl url, boolean migrates) implements Engine {
         if (migrates) {
             Migrations.postgreSql(source).migrate();
         } else if (version.filter(Migrations.NEWEST::equals).isEmpty()) {
-            throw new StoreException(
-                    "The database "
-                            + url
-                            + " has no tables of this version of Onsite that this user"
-                            + " may read. Start a server first, with ./onsite serve --database.");
+            throw new StoreException("The database "
+                    + url
+                    + " has no tables of this version of Onsite that this user"
+                    + " may read. Start a server first, with ./onsite serve --database.");
         }
     }
 
     @Override
     public <T> T snapshot(Jdbi jdbi, Function<Handle, T> queries) {
-        return jdbi.inTransaction(
-                TransactionIsolationLevel.REPEATABLE_READ, handle -> queries.apply(handle));
+        return jdbi.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, handle -> queries.apply(handle));
     }
 
     /// If a machine vanishes while it holds the lock, PostgreSQL ends its session, so that the
@@ -133,15 +131,13 @@ record PostgreSql(DatabaseUrl url, boolean migrates) implements Engine {
         } else {
             reason = "it isn't empty, and isn't from Onsite";
         }
-        return new StoreException(
-                "The database " + url + " can't be used: " + reason + ".", failure);
+        return new StoreException("The database " + url + " can't be used: " + reason + ".", failure);
     }
 
     /// @param state an SQLSTATE, or its beginning
     private static boolean hasState(Throwable failure, String state) {
         return Stream.iterate(failure, each -> each != null, Throwable::getCause)
-                .anyMatch(each ->
-                        each instanceof SQLException cause
-                                && String.valueOf(cause.getSQLState()).startsWith(state));
+                .anyMatch(each -> each instanceof SQLException cause
+                        && String.valueOf(cause.getSQLState()).startsWith(state));
     }
 }

@@ -10,10 +10,9 @@ public final class PracticeLog {
             " from submissions s join judgements j on j.submission = s.id where s.person = :person";
 
     /// A rating waits for the explanation, which shows whether the stated complexity was right.
-    private static final String COUNTS =
-            JUDGED
-                    + " and s.scope = 'all'"
-                    + " and j.submission not in (select submission from judgements where explained = 0)";
+    private static final String COUNTS = JUDGED
+            + " and s.scope = 'all'"
+            + " and j.submission not in (select submission from judgements where explained = 0)";
 
     private static final String RATED =
             "exists (select 1 from entries e where e.person = :person and e.kind = 'done' and e.id = s.id)";
@@ -33,12 +32,7 @@ public final class PracticeLog {
     /// @param stated whether a complexity was stated with it
     /// @param rated whether the journal says what it means for practice
     public record Attempt(
-            SubmissionId id,
-            ExerciseId exercise,
-            String verdict,
-            boolean stated,
-            boolean rated,
-            Instant at) {}
+            SubmissionId id, ExerciseId exercise, String verdict, boolean stated, boolean rated, Instant at) {}
 
     /// Grows with every complete judgement of this person's submissions, whatever its scope.
     public long judgements() {
@@ -47,13 +41,9 @@ public final class PracticeLog {
 
     private long countJudgements() {
         // Somebody who is alone needs no join, which takes long after years of practice.
-        String query =
-                person.equals(Person.LOCAL)
-                        ? "select count(*) - (select count(*) from judgements where explained = 0)"
-                                + " from judgements"
-                        : "select count(*)"
-                                + JUDGED.replace(":person", String.valueOf(person.n()))
-                                + " and j.explained = 1";
+        String query = person.equals(Person.LOCAL)
+                ? "select count(*) - (select count(*) from judgements where explained = 0)" + " from judgements"
+                : "select count(*)" + JUDGED.replace(":person", String.valueOf(person.n())) + " and j.explained = 1";
         return store.read(handle -> handle.createQuery(query).mapTo(Long.class).one());
     }
 
@@ -65,52 +55,49 @@ public final class PracticeLog {
     public Unrated unrated(long rated) {
         record Open(long n, ExerciseId exercise, boolean judged) {}
         return store.read(handle -> {
-            long newest =
-                    handle.createQuery("select coalesce(max(n), 0) from submissions")
-                            .mapTo(Long.class)
-                            .one();
-            List<Open> open =
-                    Rows.list(
-                            handle.createQuery(
-                                            "select s.n, s.exercise, (select count(*) from judgements j"
-                                                    + " where j.submission = s.id and j.submission not in"
-                                                    + " (select submission from judgements where explained = 0)) as judged"
-                                                    + " from submissions s where s.person = :person"
-                                                    + " and s.scope = 'all' and s.n + 0 > :rated and not "
-                                                    + RATED)
-                                    .bind("person", person.n())
-                                    .bind("rated", rated),
-                            row ->
-                                    new Open(
-                                            row.getColumn("n", Long.class),
-                                            row.getColumn("exercise", ExerciseId.class),
-                                            row.getColumn("judged", Integer.class) == 1));
+            long newest = handle.createQuery("select coalesce(max(n), 0) from submissions")
+                    .mapTo(Long.class)
+                    .one();
+            List<Open> open = Rows.list(
+                    handle.createQuery("select s.n, s.exercise, (select count(*) from judgements j"
+                                    + " where j.submission = s.id and j.submission not in"
+                                    + " (select submission from judgements where explained = 0)) as judged"
+                                    + " from submissions s where s.person = :person"
+                                    + " and s.scope = 'all' and s.n + 0 > :rated and not "
+                                    + RATED)
+                            .bind("person", person.n())
+                            .bind("rated", rated),
+                    row -> new Open(
+                            row.getColumn("n", Long.class),
+                            row.getColumn("exercise", ExerciseId.class),
+                            row.getColumn("judged", Integer.class) == 1));
             return new Unrated(
-                    open.stream().filter(Open::judged).map(Open::exercise).distinct().toList(),
+                    open.stream()
+                            .filter(Open::judged)
+                            .map(Open::exercise)
+                            .distinct()
+                            .toList(),
                     open.stream().mapToLong(each -> each.n() - 1).reduce(newest, Math::min));
         });
     }
 
     /// The judged submissions under these ids, oldest first.
     public List<Attempt> of(List<ExerciseId> exercises) {
-        return store.read(handle ->
-                Rows.list(
-                        handle.createQuery(
-                                        "select s.id, s.exercise, j.verdict, s.stated_time, s.at,"
-                                                + " case when "
-                                                + RATED
-                                                + " then 1 else 0 end as rated"
-                                                + COUNTS
-                                                + " and s.exercise in (<exercises>) order by s.at, s.n")
-                                .bind("person", person.n())
-                                .bindList("exercises", exercises),
-                        row ->
-                                new Attempt(
-                                        row.getColumn("id", SubmissionId.class),
-                                        row.getColumn("exercise", ExerciseId.class),
-                                        row.getColumn("verdict", String.class),
-                                        row.getColumn("stated_time", String.class) != null,
-                                        row.getColumn("rated", Integer.class) == 1,
-                                        row.getColumn("at", Instant.class))));
+        return store.read(handle -> Rows.list(
+                handle.createQuery("select s.id, s.exercise, j.verdict, s.stated_time, s.at,"
+                                + " case when "
+                                + RATED
+                                + " then 1 else 0 end as rated"
+                                + COUNTS
+                                + " and s.exercise in (<exercises>) order by s.at, s.n")
+                        .bind("person", person.n())
+                        .bindList("exercises", exercises),
+                row -> new Attempt(
+                        row.getColumn("id", SubmissionId.class),
+                        row.getColumn("exercise", ExerciseId.class),
+                        row.getColumn("verdict", String.class),
+                        row.getColumn("stated_time", String.class) != null,
+                        row.getColumn("rated", Integer.class) == 1,
+                        row.getColumn("at", Instant.class))));
     }
 }

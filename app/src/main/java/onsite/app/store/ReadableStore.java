@@ -51,10 +51,7 @@ public final class ReadableStore implements AutoCloseable {
             delete(scratch.toFile());
             throw e instanceof DiskFull
                     ? e
-                    : new StoreException(
-                            String.valueOf(e.getMessage())
-                                    .replace(copy.toString(), file.toString()),
-                            e);
+                    : new StoreException(String.valueOf(e.getMessage()).replace(copy.toString(), file.toString()), e);
         }
     }
 
@@ -63,9 +60,7 @@ public final class ReadableStore implements AutoCloseable {
             Losses losses = Salvage.copy(file, copy);
             if (losses.rescued() == 0) {
                 throw new StoreException(
-                        "Nothing in "
-                                + file
-                                + " can be read: it isn't an Onsite database, or all of it is damaged.");
+                        "Nothing in " + file + " can be read: it isn't an Onsite database, or all of it is damaged.");
             }
             return Optional.of(losses);
         }

@@ -31,16 +31,14 @@ public record Recovery(Losses losses, Path damaged, Path list) {
             Path list = Files.write(Path.of(damaged + ".lost.txt"), losses.lost());
             if (!changes(database).equals(before)) {
                 Files.delete(list);
-                throw new StoreException(
-                        "Another Onsite is writing to " + database + ". Stop it, and try again.");
+                throw new StoreException("Another Onsite is writing to " + database + ". Stop it, and try again.");
             }
             swap(database, damaged, fresh);
             return Optional.of(new Recovery(losses, damaged, list));
         } catch (IOException e) {
             throw DiskFull.caused(e)
                     ? new DiskFull(database, e)
-                    : new StoreException(
-                            database + " can't be recovered: " + e.getMessage() + ".", e);
+                    : new StoreException(database + " can't be recovered: " + e.getMessage() + ".", e);
         } finally {
             for (String ending : List.of("", "-wal", "-shm")) {
                 var _ = new File(fresh + ending).delete();
@@ -50,8 +48,7 @@ public record Recovery(Losses losses, Path damaged, Path list) {
 
     private static List<Long> changes(Path database) {
         File wal = Sqlite.wal(database).toFile();
-        return List.of(
-                database.toFile().lastModified(), wal.length() == 0 ? 0 : wal.lastModified());
+        return List.of(database.toFile().lastModified(), wal.length() == 0 ? 0 : wal.lastModified());
     }
 
     /// The database's name never goes missing: a program that starts then would create an empty

@@ -40,8 +40,7 @@ public record RoundLink(
     /// Whether the seat is taken by whoever has this secret.
     public boolean seats(String secret) {
         return MessageDigest.isEqual(
-                seat.getBytes(StandardCharsets.UTF_8),
-                hash(secret).getBytes(StandardCharsets.UTF_8));
+                seat.getBytes(StandardCharsets.UTF_8), hash(secret).getBytes(StandardCharsets.UTF_8));
     }
 
     /// Until then, a friend can take the seat.
@@ -62,9 +61,7 @@ public record RoundLink(
     static String hash(String secret) {
         try {
             return HexFormat.of()
-                    .formatHex(
-                            MessageDigest.getInstance("SHA-256")
-                                    .digest(secret.getBytes(StandardCharsets.UTF_8)));
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

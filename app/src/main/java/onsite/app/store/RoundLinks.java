@@ -9,22 +9,15 @@ import java.util.Optional;
 /// Everybody's [RoundLink]s. They aren't part of a journal or an export: a link only works on the
 /// server that made it, and the interviewer's notes don't belong to the candidate.
 public record RoundLinks(Store store) {
-    private static final String ALL =
-            "select id, host, candidate, plan, host_name, guest_name, seat, language,"
-                    + " notes_shared, withdrawn, at from round_links ";
+    private static final String ALL = "select id, host, candidate, plan, host_name, guest_name, seat, language,"
+            + " notes_shared, withdrawn, at from round_links ";
 
     /// Also deletes the links whose time is up.
     ///
     /// @param interviews whether the host asks the questions. Then the round gets a journal of its
     ///   own, so that the friend's code never counts as the host's practice
     public void add(
-            SessionId id,
-            Person host,
-            String name,
-            boolean interviews,
-            String plan,
-            String language,
-            Instant now) {
+            SessionId id, Person host, String name, boolean interviews, String plan, String language, Instant now) {
         store.write(handle -> {
             delete("where at < ?", now.minus(RoundLink.KEPT).toEpochMilli());
             Person candidate = interviews ? store.person("guest " + id, now) : host;
@@ -50,7 +43,8 @@ public record RoundLinks(Store store) {
         store.write(handle -> {
             for (RoundLink link :
                     handle.select(ALL + which, value).map((row, _) -> link(row)).list()) {
-                handle.execute("delete from round_edits where round = ?", link.id().text());
+                handle.execute(
+                        "delete from round_edits where round = ?", link.id().text());
                 handle.execute("delete from round_links where id = ?", link.id().text());
                 if (link.hostInterviews()) {
                     store.members().remove(link.candidate());
@@ -61,18 +55,16 @@ public record RoundLinks(Store store) {
     }
 
     public Optional<RoundLink> find(SessionId id) {
-        return store.read(handle ->
-                handle.select(ALL + "where id = ?", id.text())
-                        .map((row, _) -> link(row))
-                        .findFirst());
+        return store.read(handle -> handle.select(ALL + "where id = ?", id.text())
+                .map((row, _) -> link(row))
+                .findFirst());
     }
 
     /// The newest first.
     public List<RoundLink> of(Person host, int limit) {
-        return store.read(handle ->
-                handle.select(ALL + "where host = ? order by at desc limit " + limit, host.n())
-                        .map((row, _) -> link(row))
-                        .list());
+        return store.read(handle -> handle.select(ALL + "where host = ? order by at desc limit " + limit, host.n())
+                .map((row, _) -> link(row))
+                .list());
     }
 
     /// Gives the seat to the first one who asks. Does nothing if it's taken.

@@ -55,8 +55,7 @@ final class Rows {
 
     /// The caller closes it.
     static <T> Stream<T> stream(Query query, Reader<T> reader) {
-        return query.map((row, _) -> read(() -> reader.read(row))).stream()
-                .mapMulti(Optional::ifPresent);
+        return query.map((row, _) -> read(() -> reader.read(row))).stream().mapMulti(Optional::ifPresent);
     }
 
     private static <T> Stream<Optional<T>> readable(Query query, Function<RowView, T> reader) {

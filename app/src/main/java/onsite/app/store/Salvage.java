@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Fills a new database with the rows that [SqlitePages] finds in a damaged one. The number and the
 /// types of its values tell which table a row belongs to.
 final class Salvage {
-    private static final List<String> TABLES =
-            List.of("people", "entries", "submissions", "judgements", "drafts");
+    private static final List<String> TABLES = List.of("people", "entries", "submissions", "judgements", "drafts");
 
     /// Since this version, the tables have had today's columns.
     private static final int COLUMNS_SINCE = 212;
@@ -45,11 +44,10 @@ final class Salvage {
             tables.put(
                     table,
                     to.select("select name, type, \"notnull\" from pragma_table_info(?)", table)
-                            .map((row, _) ->
-                                    new Column(
-                                            row.getString(2).equalsIgnoreCase("text"),
-                                            row.getBoolean(3),
-                                            row.getString(1).equals("n")))
+                            .map((row, _) -> new Column(
+                                    row.getString(2).equalsIgnoreCase("text"),
+                                    row.getBoolean(3),
+                                    row.getString(1).equals("n")))
                             .list());
         }
     }
@@ -76,16 +74,15 @@ final class Salvage {
         Newer.refuse(damaged, String.valueOf(version));
         ArchivePart.ALL.forEach(this::dropUnreadable);
         to.execute("delete from judgements where submission not in (select id from submissions)");
-        to.execute(
-                "insert or ignore into people select person, 'person ' || person, 0 from (select"
-                        + " person from entries union select person from submissions union select"
-                        + " person from drafts)");
-        boolean noEntries = to.select("select 1 from entries limit 1").mapToMap().list().isEmpty();
+        to.execute("insert or ignore into people select person, 'person ' || person, 0 from (select"
+                + " person from entries union select person from submissions union select"
+                + " person from drafts)");
+        boolean noEntries =
+                to.select("select 1 from entries limit 1").mapToMap().list().isEmpty();
         if (0 < version && version < COLUMNS_SINCE && noEntries) {
-            throw new StoreException(
-                    damaged
-                            + " is damaged, and its format is too old to recover. Move it to another"
-                            + " folder, then restore a backup or import an export.");
+            throw new StoreException(damaged
+                    + " is damaged, and its format is too old to recover. Move it to another"
+                    + " folder, then restore a backup or import an export.");
         }
     }
 
@@ -115,13 +112,7 @@ final class Salvage {
         if (columns.getFirst().rowid()) {
             values.set(0, row.rowid());
         }
-        statements.run(
-                "insert or ignore into "
-                        + table
-                        + " values (?"
-                        + ", ?".repeat(values.size() - 1)
-                        + ")",
-                values);
+        statements.run("insert or ignore into " + table + " values (?" + ", ?".repeat(values.size() - 1) + ")", values);
     }
 
     /// Damage inside a row shows only when its record refuses it.
@@ -129,12 +120,9 @@ final class Salvage {
         List<Long> unreadable = new ArrayList<>();
         to.createQuery("select rowid as own_rowid, * from " + part.name())
                 .map((RowView row) ->
-                        isReadable(part, row)
-                                ? List.<Long>of()
-                                : List.of(row.getColumn("own_rowid", Long.class)))
+                        isReadable(part, row) ? List.<Long>of() : List.of(row.getColumn("own_rowid", Long.class)))
                 .forEach(unreadable::addAll);
-        unreadable.forEach(
-                place -> to.execute("delete from " + part.name() + " where rowid = ?", place));
+        unreadable.forEach(place -> to.execute("delete from " + part.name() + " where rowid = ?", place));
     }
 
     private static boolean isReadable(ArchivePart part, RowView row) {

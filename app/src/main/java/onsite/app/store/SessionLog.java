@@ -70,8 +70,7 @@ public final class SessionLog {
     public record Event(SessionId session, int seq, Kind kind, JsonNode body, Instant at) {
         public Event {
             if (seq < 0 || !body.isObject()) {
-                throw new IllegalArgumentException(
-                        "event " + seq + " of session " + session + " has the body " + body);
+                throw new IllegalArgumentException("event " + seq + " of session " + session + " has the body " + body);
             }
         }
     }
@@ -94,7 +93,10 @@ public final class SessionLog {
 
     /// The first events of sessions of a kind, the newest first.
     public List<Event> starts(Kind kind, int limit) {
-        return sessions(kind).reversed().stream().map(List::getFirst).limit(limit).toList();
+        return sessions(kind).reversed().stream()
+                .map(List::getFirst)
+                .limit(limit)
+                .toList();
     }
 
     /// Whether a round recorded this submission, which was stored at that time.
@@ -126,22 +128,11 @@ public final class SessionLog {
         events.each(
                 condition,
                 values,
-                row ->
-                        SessionId.of(row.id())
-                                .ifPresent(id ->
-                                        row.body()
-                                                .ifPresent(each -> {
-                                                    List<Event> before =
-                                                            sessions.computeIfAbsent(
-                                                                    id, _ -> new ArrayList<>());
-                                                    before.add(
-                                                            new Event(
-                                                                    id,
-                                                                    before.size(),
-                                                                    each.kind(),
-                                                                    each.body(),
-                                                                    row.at()));
-                                                })));
+                row -> SessionId.of(row.id())
+                        .ifPresent(id -> row.body().ifPresent(each -> {
+                            List<Event> before = sessions.computeIfAbsent(id, _ -> new ArrayList<>());
+                            before.add(new Event(id, before.size(), each.kind(), each.body(), row.at()));
+                        })));
         return List.copyOf(sessions.values());
     }
 }

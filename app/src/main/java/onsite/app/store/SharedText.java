@@ -29,12 +29,10 @@ public record SharedText(Store store, SessionId round, String name) {
     public boolean add(int n, Edit edit) {
         String changes = edit.change().json();
         return store.write(handle -> {
-            Last last =
-                    at(handle.createQuery(
-                                    "select n, length, total" + OF + "order by n desc limit 1"))
-                            .map((row, _) -> new Last(row.getInt(1), row.getInt(2), row.getLong(3)))
-                            .findFirst()
-                            .orElse(new Last(-1, 0, 0));
+            Last last = at(handle.createQuery("select n, length, total" + OF + "order by n desc limit 1"))
+                    .map((row, _) -> new Last(row.getInt(1), row.getInt(2), row.getLong(3)))
+                    .findFirst()
+                    .orElse(new Last(-1, 0, 0));
             if (n <= last.n()) {
                 return false;
             }
@@ -45,10 +43,9 @@ public record SharedText(Store store, SessionId round, String name) {
             if (total > BYTES_MAX) {
                 throw new IllegalArgumentException("This text has had too many edits.");
             }
-            return at(handle.createUpdate(
-                                    "insert into round_edits (round, name, n, id, side, changes, length, total)"
-                                            + " values (:round, :name, :n, :id, :side, :changes, :length, :total)"
-                                            + " on conflict do nothing"))
+            return at(handle.createUpdate("insert into round_edits (round, name, n, id, side, changes, length, total)"
+                                    + " values (:round, :name, :n, :id, :side, :changes, :length, :total)"
+                                    + " on conflict do nothing"))
                             .bind("n", n)
                             .bind("id", edit.id())
                             .bind("side", edit.side())
@@ -67,15 +64,10 @@ public record SharedText(Store store, SessionId round, String name) {
 
     /// The edit with this number, and all later ones.
     public List<Edit> since(int n) {
-        return store.read(handle ->
-                at(handle.createQuery("select id, side, changes" + OF + "and n >= :n order by n"))
-                        .bind("n", n)
-                        .map((row, _) ->
-                                new Edit(
-                                        row.getString(1),
-                                        row.getString(2),
-                                        Change.read(row.getString(3))))
-                        .list());
+        return store.read(handle -> at(handle.createQuery("select id, side, changes" + OF + "and n >= :n order by n"))
+                .bind("n", n)
+                .map((row, _) -> new Edit(row.getString(1), row.getString(2), Change.read(row.getString(3))))
+                .list());
     }
 
     /// The text after all edits.

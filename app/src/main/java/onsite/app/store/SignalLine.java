@@ -37,8 +37,7 @@ final class SignalLine {
     }
 
     /// @param connected called whenever listening has begun, for the first time or again
-    static SignalLine open(
-            DatabaseUrl url, Consumer<String> heard, Runnable connected, Runnable lost) {
+    static SignalLine open(DatabaseUrl url, Consumer<String> heard, Runnable connected, Runnable lost) {
         var line = new SignalLine(url, heard, connected, lost);
         line.thread.start();
         return line;

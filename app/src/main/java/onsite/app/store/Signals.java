@@ -72,10 +72,7 @@ public final class Signals {
         var listening = new Listening(topic, heard, catchUp);
         all.add(listening);
         if (line.isEmpty()) {
-            line =
-                    shared.map(url ->
-                            SignalLine.open(
-                                    url, this::deliver, this::catchUp, store::suspectOutage));
+            line = shared.map(url -> SignalLine.open(url, this::deliver, this::catchUp, store::suspectOutage));
         }
         return listening;
     }

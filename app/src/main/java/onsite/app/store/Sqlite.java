@@ -34,11 +34,8 @@ record Sqlite(Path file, Duration patience) implements Engine {
     private static final String GENERATED_KEYS = "jdbc.get_generated_keys";
 
     /// What SQLite reports when it has no space for the database or its log.
-    private static final Set<SQLiteErrorCode> FULL =
-            Set.of(
-                    SQLiteErrorCode.SQLITE_FULL,
-                    SQLiteErrorCode.SQLITE_IOERR_WRITE,
-                    SQLiteErrorCode.SQLITE_IOERR_SHMSIZE);
+    private static final Set<SQLiteErrorCode> FULL = Set.of(
+            SQLiteErrorCode.SQLITE_FULL, SQLiteErrorCode.SQLITE_IOERR_WRITE, SQLiteErrorCode.SQLITE_IOERR_SHMSIZE);
 
     /// A database that lives as long as its only connection. SQLite keeps it in memory while it's
     /// small, and otherwise in a file that it deletes.
@@ -145,9 +142,8 @@ record Sqlite(Path file, Duration patience) implements Engine {
 
     static boolean isDamaged(Throwable failure) {
         return codes(failure)
-                .anyMatch(code ->
-                        (code.code & 0xFF) == SQLiteErrorCode.SQLITE_CORRUPT.code
-                                || code == SQLiteErrorCode.SQLITE_NOTADB);
+                .anyMatch(code -> (code.code & 0xFF) == SQLiteErrorCode.SQLITE_CORRUPT.code
+                        || code == SQLiteErrorCode.SQLITE_NOTADB);
     }
 
     /// Whether SQLite refused a statement that works in every database of ours.
@@ -173,8 +169,7 @@ record Sqlite(Path file, Duration patience) implements Engine {
 
     @Override
     public boolean isBusy(Throwable failure) {
-        return codes(failure)
-                .anyMatch(code -> (code.code & 0xFF) == SQLiteErrorCode.SQLITE_BUSY.code);
+        return codes(failure).anyMatch(code -> (code.code & 0xFF) == SQLiteErrorCode.SQLITE_BUSY.code);
     }
 
     @Override
@@ -189,8 +184,6 @@ record Sqlite(Path file, Duration patience) implements Engine {
     private static Stream<SQLiteErrorCode> codes(Throwable failure) {
         return Stream.iterate(failure, each -> each != null, Throwable::getCause)
                 .flatMap(each ->
-                        each instanceof SQLiteException cause
-                                ? Stream.of(cause.getResultCode())
-                                : Stream.empty());
+                        each instanceof SQLiteException cause ? Stream.of(cause.getResultCode()) : Stream.empty());
     }
 }

@@ -48,8 +48,7 @@ final class SqlitePages implements AutoCloseable {
         wal = Files.exists(log) ? FileChannel.open(log) : null;
         ByteBuffer header = read(file, 0, 100);
         int size = Short.toUnsignedInt(header.getShort(16));
-        boolean intact =
-                StandardCharsets.US_ASCII.encode("SQLite format 3").equals(header.slice(0, 15));
+        boolean intact = StandardCharsets.US_ASCII.encode("SQLite format 3").equals(header.slice(0, 15));
         pageBytes = intact && size >= 512 && Integer.bitCount(size) == 1 ? size : USUAL_PAGE_BYTES;
         pages = Math.ceilDiv(file.size(), pageBytes);
         if (wal != null) {
@@ -70,8 +69,7 @@ final class SqlitePages implements AutoCloseable {
         if ((header.getInt(0) & ~1) != WAL_MAGIC || header.getInt(8) != pageBytes) {
             return;
         }
-        ByteOrder order =
-                (header.getInt(0) & 1) == 1 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
+        ByteOrder order = (header.getInt(0) & 1) == 1 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
         int[] sums = {header.getInt(24), header.getInt(28)};
         Map<Long, Long> pending = new HashMap<>();
         int frameBytes = FRAME_HEADER_BYTES + pageBytes;
@@ -79,9 +77,7 @@ final class SqlitePages implements AutoCloseable {
             ByteBuffer frame = read(log, at, frameBytes);
             add(sums, frame.slice(0, 8).order(order));
             add(sums, frame.slice(FRAME_HEADER_BYTES, pageBytes).order(order));
-            if (frame.getLong(8) != header.getLong(16)
-                    || frame.getInt(16) != sums[0]
-                    || frame.getInt(20) != sums[1]) {
+            if (frame.getLong(8) != header.getLong(16) || frame.getInt(16) != sums[0] || frame.getInt(20) != sums[1]) {
                 return;
             }
             pending.put(Integer.toUnsignedLong(frame.getInt(0)), at + FRAME_HEADER_BYTES);
@@ -158,8 +154,7 @@ final class SqlitePages implements AutoCloseable {
     }
 
     /// A record is a list of types, then the values (§2.1). Onsite stores no floats and no blobs.
-    private static List<@Nullable Object> values(ByteBuffer record)
-            throws CharacterCodingException {
+    private static List<@Nullable Object> values(ByteBuffer record) throws CharacterCodingException {
         long headerBytes = varint(record);
         require(headerBytes <= record.limit());
         ByteBuffer data = record.duplicate().position((int) headerBytes);

@@ -51,19 +51,14 @@ public final class Store implements AutoCloseable {
             Columns.replaceNul(jdbi);
         }
         this.file = file;
-        this.cache =
-                new QueryCache(
-                        () -> file.map(DataFile::commits).orElse(OptionalLong.empty()),
-                        writing::isHeldByCurrentThread);
+        this.cache = new QueryCache(
+                () -> file.map(DataFile::commits).orElse(OptionalLong.empty()), writing::isHeldByCurrentThread);
         this.backups = new Backups(engine.place());
         Optional<DatabaseUrl> shared =
-                engine instanceof PostgreSql(DatabaseUrl url, _)
-                        ? Optional.of(url)
-                        : Optional.empty();
+                engine instanceof PostgreSql(DatabaseUrl url, var _) ? Optional.of(url) : Optional.empty();
         this.signals = new Signals(this, shared);
-        this.outage =
-                shared.map(url ->
-                        new Outage(url, () -> source.getHikariPoolMXBean().softEvictConnections()));
+        this.outage = shared.map(
+                url -> new Outage(url, () -> source.getHikariPoolMXBean().softEvictConnections()));
     }
 
     /// Opens the database file, creating or updating its tables.
@@ -132,9 +127,8 @@ public final class Store implements AutoCloseable {
     }
 
     static boolean isEmpty(Handle handle) {
-        return handle.createQuery(
-                        "select 1 from entries union all select 1 from submissions"
-                                + " union all select 1 from drafts limit 1")
+        return handle.createQuery("select 1 from entries union all select 1 from submissions"
+                        + " union all select 1 from drafts limit 1")
                 .mapToMap()
                 .list()
                 .isEmpty();
@@ -179,9 +173,7 @@ public final class Store implements AutoCloseable {
     /// Finds a person by name, or adds them.
     public Person person(String name, Instant now) {
         return write(handle -> {
-            handle.createUpdate(
-                            "insert into people (name, at) values (:name, :at)"
-                                    + " on conflict (name) do nothing")
+            handle.createUpdate("insert into people (name, at) values (:name, :at)" + " on conflict (name) do nothing")
                     .bind("name", name)
                     .bind("at", now)
                     .execute();
@@ -207,15 +199,13 @@ public final class Store implements AutoCloseable {
 
     /// Whose interview or link it is.
     public Optional<Person> owner(SessionId session) {
-        return read(handle ->
-                handle.createQuery(
-                                "select p.n from people p where exists (select 1 from entries e"
-                                        + " where e.person = p.n and e.kind = :kind and e.id = :id)")
-                        .bind("kind", Kind.SESSION.word())
-                        .bind("id", session.text())
-                        .mapTo(Long.class)
-                        .findFirst()
-                        .map(Person::new));
+        return read(handle -> handle.createQuery("select p.n from people p where exists (select 1 from entries e"
+                        + " where e.person = p.n and e.kind = :kind and e.id = :id)")
+                .bind("kind", Kind.SESSION.word())
+                .bind("id", session.text())
+                .mapTo(Long.class)
+                .findFirst()
+                .map(Person::new));
     }
 
     /// The submissions of everybody, for whoever judges them.
@@ -267,13 +257,12 @@ public final class Store implements AutoCloseable {
             }
             file.ifPresent(DataFile::check);
             var locked = new AtomicLong();
-            T result =
-                    jdbi.inTransaction(handle -> {
-                        engine.lock(handle);
-                        locked.set(System.nanoTime());
-                        file.ifPresent(DataFile::checkVersion);
-                        return change.apply(handle);
-                    });
+            T result = jdbi.inTransaction(handle -> {
+                engine.lock(handle);
+                locked.set(System.nanoTime());
+                file.ifPresent(DataFile::checkVersion);
+                return change.apply(handle);
+            });
             writingNanos.addAndGet(System.nanoTime() - locked.get());
             file.ifPresent(DataFile::check); // or the commit went into a file that is gone
             return result;
@@ -291,11 +280,10 @@ public final class Store implements AutoCloseable {
         if (engine instanceof Sqlite) {
             return write(change);
         }
-        return read(connection ->
-                connection.inTransaction(handle -> {
-                    PostgreSql.lockDrafts(handle, person);
-                    return change.apply(handle);
-                }));
+        return read(connection -> connection.inTransaction(handle -> {
+            PostgreSql.lockDrafts(handle, person);
+            return change.apply(handle);
+        }));
     }
 
     /// Stores everything that `changes` adds to any log, or nothing.
@@ -320,9 +308,7 @@ public final class Store implements AutoCloseable {
         if (Sqlite.isDamaged(e)) {
             return StoreUnusable.damaged(engine.place(), e);
         }
-        return engine.isBusy(e)
-                ? new StoreBusy(e)
-                : engine.isFull(e) ? new DiskFull(engine.place(), e) : e;
+        return engine.isBusy(e) ? new StoreBusy(e) : engine.isFull(e) ? new DiskFull(engine.place(), e) : e;
     }
 
     @Override

@@ -12,12 +12,7 @@ import onsite.exercise.Submission;
 /// @param owed whether Onsite judges it without being asked again
 /// @param judged empty while it waits for its verdict
 public record StoredSubmission(
-        SubmissionId id,
-        Submission submission,
-        Scope scope,
-        Instant at,
-        boolean owed,
-        Optional<Judged> judged) {
+        SubmissionId id, Submission submission, Scope scope, Instant at, boolean owed, Optional<Judged> judged) {
 
     /// @param at when the verdict was reached
     /// @param explained false while an explanation may still be added to the verdict

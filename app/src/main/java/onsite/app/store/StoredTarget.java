@@ -96,8 +96,7 @@ public record StoredTarget(
 
     /// The `firstDate` of the target that replaces this one. A new date is a new interview if this
     /// one is over, or was with another company.
-    public Optional<LocalDate> firstDateOf(
-            Optional<Slug> nextCompany, LocalDate nextDate, LocalDate today) {
+    public Optional<LocalDate> firstDateOf(Optional<Slug> nextCompany, LocalDate nextDate, LocalDate today) {
         boolean moved = !date.isBefore(today) && (company.isEmpty() || company.equals(nextCompany));
         return date.equals(nextDate) ? firstDate : Optional.of(originalDate()).filter(_ -> moved);
     }

@@ -16,8 +16,7 @@ import org.jdbi.v3.core.result.RowView;
 public final class SubmissionHistory {
     private static final String COUNTS = "and s.scope = 'all' ";
     private static final String OF = "and s.exercise = :exercise ";
-    private static final String BEFORE =
-            "and s.n < (select n from submissions where id = :before) ";
+    private static final String BEFORE = "and s.n < (select n from submissions where id = :before) ";
 
     private final Store store;
     private final Person person;
@@ -46,17 +45,14 @@ public final class SubmissionHistory {
         // Without an exercise, the person's index would have the database sort all their rows, with
         // their long judgements. "+ 0" makes it walk the table backward instead, and stop early.
         // A group's table is mostly other people's, and its driver fetches every row that matches.
-        String whose =
-                values.containsKey("exercise") || store.isShared() ? "s.person" : "s.person + 0";
+        String whose = values.containsKey("exercise") || store.isShared() ? "s.person" : "s.person + 0";
         String order = " order by s.n desc" + (store.isShared() ? " limit " + limit : "");
-        return store.read(handle ->
-                Rows.list(
-                        handle.createQuery(
-                                        rows + "where " + whose + " = :person " + condition + order)
-                                .bind("person", person.n())
-                                .bindMap(values),
-                        reader,
-                        limit));
+        return store.read(handle -> Rows.list(
+                handle.createQuery(rows + "where " + whose + " = :person " + condition + order)
+                        .bind("person", person.n())
+                        .bindMap(values),
+                reader,
+                limit));
     }
 
     /// What was handed in so far for one exercise in one language. Runs on samples and custom input
@@ -64,61 +60,48 @@ public final class SubmissionHistory {
     ///
     /// @param submissions at least 1
     /// @param lastAt when the newest was accepted into the log
-    public record Standing(
-            ExerciseId exercise,
-            Language language,
-            int submissions,
-            boolean solved,
-            Instant lastAt) {}
+    public record Standing(ExerciseId exercise, Language language, int submissions, boolean solved, Instant lastAt) {}
 
     public List<Standing> standings() {
-        return store.cache()
-                .get(
-                        List.of(person, "standings"),
-                        this::progress,
-                        () -> List.copyOf(readStandings()));
+        return store.cache().get(List.of(person, "standings"), this::progress, () -> List.copyOf(readStandings()));
     }
 
     /// Changes with every submission of this person, and when one is accepted.
     private Object progress() {
         // Somebody who is alone needs no join, which takes long after years of practice.
-        String query =
-                person.equals(Person.LOCAL)
-                        ? "select (select max(n) from submissions) as submitted, count(*) as accepted"
-                                + " from judgements where verdict = :accepted"
-                        : "select max(s.n) as submitted, count(j.submission) as accepted from submissions s"
-                                + " left join judgements j on j.submission = s.id and j.verdict = :accepted"
-                                + " where s.scope = 'all' and s.person = "
-                                + person.n();
-        return store.read(handle ->
-                handle.createQuery(query)
-                        .bind("accepted", Verdict.ACCEPTED.code())
-                        .mapToMap()
-                        .one());
+        String query = person.equals(Person.LOCAL)
+                ? "select (select max(n) from submissions) as submitted, count(*) as accepted"
+                        + " from judgements where verdict = :accepted"
+                : "select max(s.n) as submitted, count(j.submission) as accepted from submissions s"
+                        + " left join judgements j on j.submission = s.id and j.verdict = :accepted"
+                        + " where s.scope = 'all' and s.person = "
+                        + person.n();
+        return store.read(handle -> handle.createQuery(query)
+                .bind("accepted", Verdict.ACCEPTED.code())
+                .mapToMap()
+                .one());
     }
 
     private List<Standing> readStandings() {
-        return store.read(handle ->
-                Rows.list(
-                        handle.createQuery(
-                                        // Both indexes cover it: no judgement, which is long, is
-                                        // read.
-                                        "select s.exercise, s.language, count(*) as submissions, max(s.at) as last_at,"
-                                                + " max(case when s.id in (select j.submission from judgements j"
-                                                + " where j.verdict = :accepted) then 1 else 0 end) as solved"
-                                                + " from submissions s where s.person = :person"
-                                                + " and s.scope = 'all' and s.at between 0 and :end"
-                                                + " group by s.exercise, s.language")
-                                .bind("person", person.n())
-                                .bind("end", RecordJson.TIME_END.toEpochMilli() - 1)
-                                .bind("accepted", Verdict.ACCEPTED.code()),
-                        row ->
-                                new Standing(
-                                        row.getColumn("exercise", ExerciseId.class),
-                                        Columns.language(row.getColumn("language", String.class)),
-                                        row.getColumn("submissions", Integer.class),
-                                        row.getColumn("solved", Integer.class) == 1,
-                                        row.getColumn("last_at", Instant.class))));
+        return store.read(handle -> Rows.list(
+                handle.createQuery(
+                                // Both indexes cover it: no judgement, which is long, is
+                                // read.
+                                "select s.exercise, s.language, count(*) as submissions, max(s.at) as last_at,"
+                                        + " max(case when s.id in (select j.submission from judgements j"
+                                        + " where j.verdict = :accepted) then 1 else 0 end) as solved"
+                                        + " from submissions s where s.person = :person"
+                                        + " and s.scope = 'all' and s.at between 0 and :end"
+                                        + " group by s.exercise, s.language")
+                        .bind("person", person.n())
+                        .bind("end", RecordJson.TIME_END.toEpochMilli() - 1)
+                        .bind("accepted", Verdict.ACCEPTED.code()),
+                row -> new Standing(
+                        row.getColumn("exercise", ExerciseId.class),
+                        Columns.language(row.getColumn("language", String.class)),
+                        row.getColumn("submissions", Integer.class),
+                        row.getColumn("solved", Integer.class) == 1,
+                        row.getColumn("last_at", Instant.class))));
     }
 
     /// Submissions that count, newest first. Of a long judgement, they may have only the verdict;
@@ -126,8 +109,7 @@ public final class SubmissionHistory {
     ///
     /// @param exercise only for this one, when given
     /// @param before only those older than this one, when given
-    public List<StoredSubmission> newest(
-            Optional<ExerciseId> exercise, Optional<SubmissionId> before, int limit) {
+    public List<StoredSubmission> newest(Optional<ExerciseId> exercise, Optional<SubmissionId> before, int limit) {
         Map<String, Object> values = new HashMap<>();
         exercise.ifPresent(id -> values.put("exercise", id));
         before.ifPresent(id -> values.put("before", id));
@@ -147,15 +129,12 @@ public final class SubmissionHistory {
     /// The newest submission for an exercise that was accepted.
     ///
     /// @param before only those older than this one, when given
-    public Optional<StoredSubmission> lastAccepted(
-            ExerciseId exercise, Optional<SubmissionId> before) {
+    public Optional<StoredSubmission> lastAccepted(ExerciseId exercise, Optional<SubmissionId> before) {
         Map<String, Object> values = new HashMap<>();
         values.put("exercise", exercise);
         values.put("accepted", Verdict.ACCEPTED.code());
         before.ifPresent(id -> values.put("before", id));
-        return first(
-                COUNTS + OF + "and j.verdict = :accepted " + (before.isPresent() ? BEFORE : ""),
-                values);
+        return first(COUNTS + OF + "and j.verdict = :accepted " + (before.isPresent() ? BEFORE : ""), values);
     }
 
     /// The submission that counts before this one, for the same exercise in the same language.

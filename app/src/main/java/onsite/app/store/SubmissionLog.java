@@ -26,10 +26,8 @@ public final class SubmissionLog {
 
     /// Has an empty text in place of a long judgement, such as one with the replay of a lab, unless
     /// lists tell more of it than its verdict.
-    static final String BRIEF_ROWS =
-            rows(
-                    "case when octet_length(j.judgement) > 32768 and s.stated_time is null"
-                            + " and j.verdict <> 'CE' then '' else j.judgement end");
+    static final String BRIEF_ROWS = rows("case when octet_length(j.judgement) > 32768 and s.stated_time is null"
+            + " and j.verdict <> 'CE' then '' else j.judgement end");
 
     private final Store store;
 
@@ -45,29 +43,26 @@ public final class SubmissionLog {
     }
 
     /// Also notes where the person is: they may travel before Onsite rates the submission.
-    public void acceptHere(
-            Person person, SubmissionId id, Submission submission, Scope scope, Instant at) {
+    public void acceptHere(Person person, SubmissionId id, Submission submission, Scope scope, Instant at) {
         store.journal(person).zones().note(ZoneId.systemDefault(), at);
         accept(person, id, submission, scope, at);
     }
 
     /// The submission is kept, whatever happens next, when this returns.
-    public void accept(
-            Person person, SubmissionId id, Submission submission, Scope scope, Instant at) {
-        store.write(handle ->
-                handle.createUpdate(
-                                "insert into submissions (person, id, exercise, language, files, stated_time, scope, inputs, at)"
-                                        + " values (:person, :id, :exercise, :language, :files, :stated, :scope, :inputs, :at)")
-                        .bind("person", person.n())
-                        .bind("id", id)
-                        .bind("exercise", submission.exercise())
-                        .bind("language", submission.language().id())
-                        .bind("files", Columns.files(submission.files()))
-                        .bind("stated", Columns.growth(submission.statedTime()))
-                        .bind("scope", Columns.scopeWord(scope))
-                        .bind("inputs", Columns.inputs(scope))
-                        .bind("at", at)
-                        .execute());
+    public void accept(Person person, SubmissionId id, Submission submission, Scope scope, Instant at) {
+        store.write(handle -> handle.createUpdate(
+                        "insert into submissions (person, id, exercise, language, files, stated_time, scope, inputs, at)"
+                                + " values (:person, :id, :exercise, :language, :files, :stated, :scope, :inputs, :at)")
+                .bind("person", person.n())
+                .bind("id", id)
+                .bind("exercise", submission.exercise())
+                .bind("language", submission.language().id())
+                .bind("files", Columns.files(submission.files()))
+                .bind("stated", Columns.growth(submission.statedTime()))
+                .bind("scope", Columns.scopeWord(scope))
+                .bind("inputs", Columns.inputs(scope))
+                .bind("at", at)
+                .execute());
     }
 
     /// A judgement as its row holds it. Create it before the transaction, because that takes time.
@@ -109,10 +104,9 @@ public final class SubmissionLog {
 
     /// Marks a verdict as final, although its explanation was interrupted.
     public void endExplanation(SubmissionId id) {
-        store.write(handle ->
-                handle.createUpdate("update judgements set explained = 1 where submission = :id")
-                        .bind("id", id)
-                        .execute());
+        store.write(handle -> handle.createUpdate("update judgements set explained = 1 where submission = :id")
+                .bind("id", id)
+                .execute());
     }
 
     public Optional<StoredSubmission> find(SubmissionId id) {
@@ -120,25 +114,18 @@ public final class SubmissionLog {
     }
 
     private static Optional<StoredSubmission> find(Handle handle, SubmissionId id) {
-        return Rows.first(
-                handle.createQuery(ROWS + "where s.id = :id").bind("id", id),
-                SubmissionLog::submission);
+        return Rows.first(handle.createQuery(ROWS + "where s.id = :id").bind("id", id), SubmissionLog::submission);
     }
 
     /// Whether it was submitted in a mock round's editor.
     public boolean isOfRound(SubmissionId id) {
         record Sender(Person person, Instant at) {}
-        return store.read(handle ->
-                        Rows.first(
-                                handle.createQuery(
-                                                "select person, at from submissions where id = :id")
-                                        .bind("id", id),
-                                row ->
-                                        new Sender(
-                                                new Person(row.getColumn("person", Long.class)),
-                                                row.getColumn("at", Instant.class))))
-                .filter(sender ->
-                        store.journal(sender.person()).sessions().hasSubmission(id, sender.at()))
+        return store.read(handle -> Rows.first(
+                        handle.createQuery("select person, at from submissions where id = :id")
+                                .bind("id", id),
+                        row -> new Sender(
+                                new Person(row.getColumn("person", Long.class)), row.getColumn("at", Instant.class))))
+                .filter(sender -> store.journal(sender.person()).sessions().hasSubmission(id, sender.at()))
                 .isPresent();
     }
 
@@ -146,34 +133,30 @@ public final class SubmissionLog {
     /// samples and custom input, because nobody is waiting for them anymore, and imported
     /// submissions, because nobody has asked for a verdict.
     public List<SubmissionId> owed() {
-        return ids(
-                "select id from submissions where scope = 'all' and owed = 1"
-                        + " and id not in (select submission from judgements) order by n");
+        return ids("select id from submissions where scope = 'all' and owed = 1"
+                + " and id not in (select submission from judgements) order by n");
     }
 
     private List<SubmissionId> ids(String query) {
-        return store.read(handle ->
-                Rows.list(
-                        handle.createQuery(query), row -> row.getColumn("id", SubmissionId.class)));
+        return store.read(
+                handle -> Rows.list(handle.createQuery(query), row -> row.getColumn("id", SubmissionId.class)));
     }
 
     /// Records that somebody asked for a verdict on this imported submission.
     public void owe(SubmissionId id) {
-        store.write(handle ->
-                handle.createUpdate("update submissions set owed = 1 where id = :id")
-                        .bind("id", id)
-                        .execute());
+        store.write(handle -> handle.createUpdate("update submissions set owed = 1 where id = :id")
+                .bind("id", id)
+                .execute());
     }
 
     /// @return 0 if the submission has a judgement that this one doesn't complete
     private static int insert(Handle handle, SubmissionId id, Written judged) {
-        return handle.createUpdate(
-                        "insert into judgements (submission, verdict, judgement, at, explained)"
-                                + " values (:submission, :verdict, :judgement, :at, :explained)"
-                                + " on conflict (submission) do update"
-                                + " set judgement = excluded.judgement, explained = 1"
-                                + " where judgements.explained = 0 and excluded.explained = 1"
-                                + " and judgements.verdict = excluded.verdict")
+        return handle.createUpdate("insert into judgements (submission, verdict, judgement, at, explained)"
+                        + " values (:submission, :verdict, :judgement, :at, :explained)"
+                        + " on conflict (submission) do update"
+                        + " set judgement = excluded.judgement, explained = 1"
+                        + " where judgements.explained = 0 and excluded.explained = 1"
+                        + " and judgements.verdict = excluded.verdict")
                 .bind("submission", id)
                 .bind("verdict", judged.verdict().code())
                 .bind("judgement", judged.json())
@@ -233,8 +216,7 @@ public final class SubmissionLog {
     }
 
     static Scope scope(RowView row) {
-        return Columns.readScope(
-                row.getColumn("scope", String.class), row.getColumn("inputs", String.class));
+        return Columns.readScope(row.getColumn("scope", String.class), row.getColumn("inputs", String.class));
     }
 
     /// @return empty if the judgement can't be read, so that the submission can be judged again
@@ -244,16 +226,12 @@ public final class SubmissionLog {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    new Judged(
-                            read.apply(judgement),
-                            row.getColumn("judged_at", Instant.class),
-                            row.getColumn("explained", Integer.class) == 1));
+            return Optional.of(new Judged(
+                    read.apply(judgement),
+                    row.getColumn("judged_at", Instant.class),
+                    row.getColumn("explained", Integer.class) == 1));
         } catch (IllegalArgumentException | StoreException e) {
-            log.warn(
-                    "submission {} has a damaged judgement: {}",
-                    row.getColumn("id", String.class),
-                    e.getMessage());
+            log.warn("submission {} has a damaged judgement: {}", row.getColumn("id", String.class), e.getMessage());
             return Optional.empty();
         }
     }

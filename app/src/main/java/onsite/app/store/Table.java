@@ -38,30 +38,24 @@ record Table(String name, List<Column> columns) {
     /// By name.
     static Map<String, Table> all(Handle handle) {
         Map<String, List<Column>> columns = new TreeMap<>();
-        try (ResultSet found =
-                handle.getConnection().getMetaData().getColumns(null, null, "%", "%")) {
+        try (ResultSet found = handle.getConnection().getMetaData().getColumns(null, null, "%", "%")) {
             while (found.next()) {
                 String table = found.getString("TABLE_NAME");
                 String column = found.getString("COLUMN_NAME");
                 if (!table.matches("(flyway|sqlite|old)_.*|people") && !column.equals("n")) {
                     columns.computeIfAbsent(table, _ -> new ArrayList<>())
-                            .add(
-                                    new Column(
-                                            column,
-                                            found.getString("TYPE_NAME"),
-                                            found.getInt("NULLABLE")
-                                                            == DatabaseMetaData.columnNoNulls
-                                                    && found.getString("COLUMN_DEF") == null));
+                            .add(new Column(
+                                    column,
+                                    found.getString("TYPE_NAME"),
+                                    found.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls
+                                            && found.getString("COLUMN_DEF") == null));
                 }
             }
         } catch (SQLException e) {
             throw new ConnectionException(e);
         }
         return columns.entrySet().stream()
-                .collect(
-                        Collectors.toMap(
-                                Map.Entry::getKey,
-                                each -> new Table(each.getKey(), each.getValue())));
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> new Table(each.getKey(), each.getValue())));
     }
 
     /// @throws IllegalArgumentException if there is no such column
@@ -69,9 +63,7 @@ record Table(String name, List<Column> columns) {
         return columns.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "the table has no column " + Legible.quoted(name)));
+                .orElseThrow(() -> new IllegalArgumentException("the table has no column " + Legible.quoted(name)));
     }
 
     /// Adds a row, unless there is one with the same key.
@@ -81,8 +73,7 @@ record Table(String name, List<Column> columns) {
     void insert(Statements statements, Map<String, Object> row) {
         Map<String, Object> values = new LinkedHashMap<>();
         for (Column column : columns) {
-            Object value =
-                    column.name().equals("person") ? Long.valueOf(1) : row.get(column.name());
+            Object value = column.name().equals("person") ? Long.valueOf(1) : row.get(column.name());
             if (value != null) {
                 values.put(column.name(), value);
             }
@@ -91,15 +82,13 @@ record Table(String name, List<Column> columns) {
             }
             // SQLite would convert it.
             if (value != null && !column.fits(value)) {
-                throw new IllegalArgumentException(
-                        "'%s' must be %s, not %s"
-                                .formatted(
-                                        column.name(),
-                                        column.type().equals("VARCHAR")
-                                                        || column.type().equals("TEXT")
-                                                ? "text"
-                                                : "a whole number",
-                                        Legible.quoted(value)));
+                throw new IllegalArgumentException("'%s' must be %s, not %s"
+                        .formatted(
+                                column.name(),
+                                column.type().equals("VARCHAR") || column.type().equals("TEXT")
+                                        ? "text"
+                                        : "a whole number",
+                                Legible.quoted(value)));
             }
         }
         try {

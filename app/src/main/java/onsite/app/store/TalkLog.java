@@ -57,7 +57,8 @@ public final class TalkLog {
     }
 
     public Optional<Talk> find(SubmissionId id) {
-        return talks("and id = :id order by at, n", Map.of("id", id.text())).stream().findFirst();
+        return talks("and id = :id order by at, n", Map.of("id", id.text())).stream()
+                .findFirst();
     }
 
     /// The newest first.

@@ -11,8 +11,7 @@ import java.util.Optional;
 /// @param person whose it is; for an invitation, who sent it, and empty if the command line did
 /// @param role what an invitation makes its holder
 /// @param note what it's for, in the words of whoever made it
-public record Ticket(
-        long n, Optional<Person> person, Role role, String note, Instant at, Instant expires) {
+public record Ticket(long n, Optional<Person> person, Role role, String note, Instant at, Instant expires) {
 
     public enum Kind {
         INVITATION(14),

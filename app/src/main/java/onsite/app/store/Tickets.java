@@ -34,16 +34,14 @@ public final class Tickets {
         return issue(Ticket.Kind.INVITATION, sender, role, note, now);
     }
 
-    private String issue(
-            Ticket.Kind kind, Optional<Person> person, Role role, String note, Instant now) {
+    private String issue(Ticket.Kind kind, Optional<Person> person, Role role, String note, Instant now) {
         byte[] bytes = new byte[SECRET_BYTES];
         RANDOM.nextBytes(bytes);
         String secret = HexFormat.of().formatHex(bytes);
         store.write(handle -> {
             handle.execute("delete from tickets where expires <= ?", now.toEpochMilli());
-            return handle.createUpdate(
-                            "insert into tickets (hash, kind, person, role, note, at, expires)"
-                                    + " values (:hash, :kind, :person, :role, :note, :at, :expires)")
+            return handle.createUpdate("insert into tickets (hash, kind, person, role, note, at, expires)"
+                            + " values (:hash, :kind, :person, :role, :note, :at, :expires)")
                     .bind("hash", hash(secret))
                     .bind("kind", kind.word())
                     .bind("person", person.map(Person::n).orElse(null))
@@ -77,16 +75,13 @@ public final class Tickets {
     }
 
     private List<Ticket> valid(Ticket.Kind kind, Instant now, String condition, Object value) {
-        return store.read(handle ->
-                handle.select(
-                                "select * from tickets where kind = ? and expires > ? and "
-                                        + condition
-                                        + " order by n desc",
-                                kind.word(),
-                                now.toEpochMilli(),
-                                value)
-                        .map(Tickets::ticket)
-                        .list());
+        return store.read(handle -> handle.select(
+                        "select * from tickets where kind = ? and expires > ? and " + condition + " order by n desc",
+                        kind.word(),
+                        now.toEpochMilli(),
+                        value)
+                .map(Tickets::ticket)
+                .list());
     }
 
     private static Ticket ticket(ResultSet row, StatementContext unused) throws SQLException {
@@ -101,16 +96,12 @@ public final class Tickets {
 
     /// @return false if somebody else was faster
     public boolean withdraw(Ticket ticket) {
-        return store.write(handle -> handle.execute("delete from tickets where n = ?", ticket.n()))
-                > 0;
+        return store.write(handle -> handle.execute("delete from tickets where n = ?", ticket.n())) > 0;
     }
 
     public void withdrawAll(Person person, Ticket.Kind kind) {
-        store.write(handle ->
-                handle.execute(
-                        "delete from tickets where person = ? and kind = ?",
-                        person.n(),
-                        kind.word()));
+        store.write(
+                handle -> handle.execute("delete from tickets where person = ? and kind = ?", person.n(), kind.word()));
     }
 
     /// Everybody's.
@@ -121,9 +112,7 @@ public final class Tickets {
     static String hash(String secret) {
         try {
             return HexFormat.of()
-                    .formatHex(
-                            MessageDigest.getInstance("SHA-256")
-                                    .digest(secret.getBytes(StandardCharsets.UTF_8)));
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }

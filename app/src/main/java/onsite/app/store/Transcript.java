@@ -12,12 +12,7 @@ import onsite.listening.hearing.Speech;
 /// @param typed when the person typed or drew
 /// @param firstCode when an editor got its first line of code that is no comment
 public record Transcript(
-        Instant began,
-        State state,
-        List<Span> recorded,
-        Speech speech,
-        List<Span> typed,
-        List<Long> firstCode) {
+        Instant began, State state, List<Span> recorded, Speech speech, List<Span> typed, List<Long> firstCode) {
 
     public enum State implements Identified {
         /// It's being recorded or transcribed, or Onsite was stopped meanwhile.

@@ -61,11 +61,10 @@ public final class Transcripts {
     }
 
     static int eraseReplaced(Handle handle, Person person) {
-        return handle.createUpdate(
-                        "delete from entries where person = :person and kind = :kind and exists"
-                                + " (select 1 from entries later where later.person = :person"
-                                + " and later.kind = :kind and later.id = entries.id"
-                                + " and later.at > entries.at)")
+        return handle.createUpdate("delete from entries where person = :person and kind = :kind and exists"
+                        + " (select 1 from entries later where later.person = :person"
+                        + " and later.kind = :kind and later.id = entries.id"
+                        + " and later.at > entries.at)")
                 .bind("person", person.n())
                 .bind("kind", Kind.TRANSCRIPT.word())
                 .execute();

@@ -19,9 +19,8 @@ public final class Upkeep implements AutoCloseable {
 
     private static final long BACKUP_PAUSE_SECONDS = 600;
 
-    private final ScheduledExecutorService threads =
-            Executors.newScheduledThreadPool(
-                    2, Thread.ofPlatform().daemon().name("upkeep-", 1).factory());
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
+            2, Thread.ofPlatform().daemon().name("upkeep-", 1).factory());
 
     public Upkeep(Store store, Clock clock, ZoneId zone) {
         every(1, 1, store::settle);
@@ -33,20 +32,17 @@ public final class Upkeep implements AutoCloseable {
 
     private void every(long firstSeconds, long pauseSeconds, Runnable task) {
         var said = new AtomicReference<>("");
-        Runnable logged =
-                () -> {
-                    try {
-                        task.run();
-                    } catch (RuntimeException e) {
-                        String sentence = String.valueOf(e.getMessage());
-                        if (!sentence.equals(said.getAndSet(sentence))) {
-                            log.warn("{}", sentence);
-                        }
-                    }
-                };
-        var _ =
-                threads.scheduleWithFixedDelay(
-                        logged, firstSeconds, pauseSeconds, TimeUnit.SECONDS);
+        Runnable logged = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                String sentence = String.valueOf(e.getMessage());
+                if (!sentence.equals(said.getAndSet(sentence))) {
+                    log.warn("{}", sentence);
+                }
+            }
+        };
+        var _ = threads.scheduleWithFixedDelay(logged, firstSeconds, pauseSeconds, TimeUnit.SECONDS);
     }
 
     /// Waits for a backup that has begun.

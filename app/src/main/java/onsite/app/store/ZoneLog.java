@@ -44,15 +44,13 @@ public final class ZoneLog {
     }
 
     private NavigableMap<Instant, ZoneId> zones() {
-        return entries.kept(
-                "zones",
-                () -> {
-                    NavigableMap<Instant, ZoneId> zones = new TreeMap<>();
-                    for (Entry<Kind.Text> entry : entries.current()) {
-                        parse(entry.body().text()).ifPresent(zone -> zones.put(entry.at(), zone));
-                    }
-                    return Collections.unmodifiableNavigableMap(zones);
-                });
+        return entries.kept("zones", () -> {
+            NavigableMap<Instant, ZoneId> zones = new TreeMap<>();
+            for (Entry<Kind.Text> entry : entries.current()) {
+                parse(entry.body().text()).ifPresent(zone -> zones.put(entry.at(), zone));
+            }
+            return Collections.unmodifiableNavigableMap(zones);
+        });
     }
 
     private static Optional<ZoneId> parse(String id) {

@@ -7,30 +7,28 @@ import onsite.career.story.Story;
 
 /// A good story, shown to candidates who haven't written one yet.
 final class Example {
-    static final Story STORY =
-            new Story(
-                    "The invoice nobody got",
-                    Map.of(
-                            Part.SITUATION,
-                            "I worked at a company that sends invoices for small shops. One Monday, a"
-                                    + " florist called: her customers hadn’t received a single invoice"
-                                    + " since Friday.",
-                            Part.TASK,
-                            "I had switched our email service on Friday, so it was probably my"
-                                    + " fault, and mine to fix.",
-                            Part.ACTION,
-                            "First I checked whether she was the only one, and found 60 shops with an"
-                                    + " apostrophe in their name. My change had broken those. I rolled"
-                                    + " it back within ten minutes. Then I emailed all 60 shops, told"
-                                    + " them what had happened, and asked if I should resend their"
-                                    + " invoices, because some had already sent them by hand. Finally,"
-                                    + " I added a test with the strangest shop names I could find in"
-                                    + " our database.",
-                            Part.RESULT,
-                            "By noon, 1,900 invoices had gone out. Not one of the 60 shops left us,"
-                                    + " and the test has caught two more bugs since."),
-                    "",
-                    new TreeSet<>());
+    static final Story STORY = new Story(
+            "The invoice nobody got",
+            Map.of(
+                    Part.SITUATION,
+                    "I worked at a company that sends invoices for small shops. One Monday, a"
+                            + " florist called: her customers hadn’t received a single invoice"
+                            + " since Friday.",
+                    Part.TASK,
+                    "I had switched our email service on Friday, so it was probably my" + " fault, and mine to fix.",
+                    Part.ACTION,
+                    "First I checked whether she was the only one, and found 60 shops with an"
+                            + " apostrophe in their name. My change had broken those. I rolled"
+                            + " it back within ten minutes. Then I emailed all 60 shops, told"
+                            + " them what had happened, and asked if I should resend their"
+                            + " invoices, because some had already sent them by hand. Finally,"
+                            + " I added a test with the strangest shop names I could find in"
+                            + " our database.",
+                    Part.RESULT,
+                    "By noon, 1,900 invoices had gone out. Not one of the 60 shops left us,"
+                            + " and the test has caught two more bugs since."),
+            "",
+            new TreeSet<>());
 
     private Example() {}
 }

@@ -52,8 +52,7 @@ public final class OwnStories implements Feature {
         return new ExerciseId(Exercises.STORY, new Slug(saved.id()));
     }
 
-    private static List<Exercise> exercises(
-            List<Entry<Story>> stories, Map<Slug, Question> questions) {
+    private static List<Exercise> exercises(List<Entry<Story>> stories, Map<Slug, Question> questions) {
         return stories.stream()
                 .filter(saved -> Slug.isSlug(saved.id()))
                 .map(saved -> exercise(saved, questions))
@@ -62,14 +61,12 @@ public final class OwnStories implements Feature {
 
     /// It trains the themes of the questions that it answers.
     private static Exercise exercise(Entry<Story> saved, Map<Slug, Question> questions) {
-        List<String> themes =
-                saved.body().answers().stream()
-                        .map(answer ->
-                                Optional.ofNullable(questions.get(new Slug(answer)))
-                                        .map(Question::theme)
-                                        .orElse(answer))
-                        .distinct()
-                        .toList();
+        List<String> themes = saved.body().answers().stream()
+                .map(answer -> Optional.ofNullable(questions.get(new Slug(answer)))
+                        .map(Question::theme)
+                        .orElse(answer))
+                .distinct()
+                .toList();
         return new Exercise(
                 id(saved),
                 saved.body().title(),

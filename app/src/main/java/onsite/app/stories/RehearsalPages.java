@@ -44,8 +44,7 @@ final class RehearsalPages implements Routes {
         Visit visit = house.visit(context);
         List<Question> likely = Topics.of(house.interview(), visit).likely();
         if (likely.isEmpty()) {
-            throw new Refusal(
-                    409, "Nothing to ask", "The content folder has no behavioral questions.");
+            throw new Refusal(409, "Nothing to ask", "The content folder has no behavioral questions.");
         }
         Question question = likely.get(house.random().nextInt(likely.size()));
         context.redirect(Exercises.address(ExerciseId.question(question.slug())));
@@ -58,11 +57,10 @@ final class RehearsalPages implements Routes {
         Story story = visit.journal().entries(Kind.STORY).find(id).orElseThrow().body();
         Topics topics = Topics.of(house.interview(), visit);
         List<Topics.Prompt> prompts = topics.prompts(story);
-        Optional<Topics.Prompt> prompt =
-                Optional.ofNullable(context.queryParam("question"))
-                        .flatMap(topics::question)
-                        .map(Topics.Prompt::of)
-                        .or(() -> any(prompts));
+        Optional<Topics.Prompt> prompt = Optional.ofNullable(context.queryParam("question"))
+                .flatMap(topics::question)
+                .map(Topics.Prompt::of)
+                .or(() -> any(prompts));
         Guard.allowRecording(context);
         house.show(
                 context,

@@ -23,9 +23,7 @@ public record RehearsalView(
     public String told() {
         return story.parts().stream()
                 .map(part ->
-                        part.text().pieces().stream()
-                                .map(Marked.Piece::text)
-                                .collect(Collectors.joining()))
+                        part.text().pieces().stream().map(Marked.Piece::text).collect(Collectors.joining()))
                 .collect(Collectors.joining("\n"));
     }
 

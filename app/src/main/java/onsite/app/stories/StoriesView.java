@@ -31,7 +31,8 @@ public record StoriesView(
     public record Group(String name, List<Row> rows) {
         /// Such as `7 gaps`.
         public String covered() {
-            int gaps = (int) rows.stream().filter(row -> row.stories().isEmpty()).count();
+            int gaps =
+                    (int) rows.stream().filter(row -> row.stories().isEmpty()).count();
             return gaps == 0 ? "Covered" : Words.count(gaps, "gap", "gaps");
         }
     }

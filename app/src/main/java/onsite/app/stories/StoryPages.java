@@ -56,8 +56,9 @@ final class StoryPages implements Routes {
 
     private void list(Context context) {
         Visit visit = house.visit(context);
-        List<Entry<Story>> all =
-                stories(visit).current().stream().filter(saved -> Slug.isSlug(saved.id())).toList();
+        List<Entry<Story>> all = stories(visit).current().stream()
+                .filter(saved -> Slug.isSlug(saved.id()))
+                .toList();
         Topics topics = Topics.of(house.interview(), visit);
         var coverage = new Coverage(topics.all(), all.stream().map(Entry::body).toList());
         Optional<Story> overused = coverage.overused();
@@ -65,41 +66,32 @@ final class StoryPages implements Routes {
         List<StoriesView.Told> told =
                 all.stream().map(saved -> told(saved, coverage, remembered)).toList();
         String asked = Objects.requireNonNullElse(context.queryParam("open"), "");
-        Optional<Entry<Story>> open =
-                all.stream()
-                        .filter(saved -> saved.id().equals(asked))
-                        .findFirst()
-                        .or(() ->
-                                all.stream().filter(saved -> isDue(saved, remembered)).findFirst())
-                        .or(() -> all.stream().reduce((_, last) -> last));
+        Optional<Entry<Story>> open = all.stream()
+                .filter(saved -> saved.id().equals(asked))
+                .findFirst()
+                .or(() -> all.stream().filter(saved -> isDue(saved, remembered)).findFirst())
+                .or(() -> all.stream().reduce((_, last) -> last));
         int covered = coverage.topics().size() - coverage.gaps().size();
-        var view =
-                new StoriesView(
-                        coverage.gaps().stream()
-                                .flatMap(topic -> topics.question(topic).stream())
-                                .map(question ->
-                                        new StoriesView.Next(
-                                                question.name(),
-                                                question.slug().text(),
-                                                question.asks()))
-                                .findFirst(),
-                        overused.map(story ->
-                                        "“%s” covers %d of %d topics. You can’t tell it every time, so have another one ready."
-                                                .formatted(
-                                                        story.title(),
-                                                        coverage.uses(story),
-                                                        covered))
-                                .orElse(""),
-                        told,
-                        topics.groups().stream()
-                                .map(group -> group(group, topics, all, told))
-                                .toList(),
-                        open.map(saved -> told.get(all.indexOf(saved))),
-                        StoryView.of(Example.STORY),
-                        Optional.ofNullable(context.queryParam("removed"))
-                                .flatMap(stories(visit)::find)
-                                .filter(Entry::removed)
-                                .map(saved -> told(saved, coverage, remembered)));
+        var view = new StoriesView(
+                coverage.gaps().stream()
+                        .flatMap(topic -> topics.question(topic).stream())
+                        .map(question -> new StoriesView.Next(
+                                question.name(), question.slug().text(), question.asks()))
+                        .findFirst(),
+                overused.map(story ->
+                                "“%s” covers %d of %d topics. You can’t tell it every time, so have another one ready."
+                                        .formatted(story.title(), coverage.uses(story), covered))
+                        .orElse(""),
+                told,
+                topics.groups().stream()
+                        .map(group -> group(group, topics, all, told))
+                        .toList(),
+                open.map(saved -> told.get(all.indexOf(saved))),
+                StoryView.of(Example.STORY),
+                Optional.ofNullable(context.queryParam("removed"))
+                        .flatMap(stories(visit)::find)
+                        .filter(Entry::removed)
+                        .map(saved -> told(saved, coverage, remembered)));
         house.show(context, "stories/stories", "Stories", Chrome.Section.PRACTICE, view);
     }
 
@@ -123,24 +115,19 @@ final class StoryPages implements Routes {
     }
 
     private static StoriesView.Group group(
-            Topics.Group group,
-            Topics topics,
-            List<Entry<Story>> all,
-            List<StoriesView.Told> told) {
+            Topics.Group group, Topics topics, List<Entry<Story>> all, List<StoriesView.Told> told) {
         return new StoriesView.Group(
                 group.name(),
                 group.topics().stream()
-                        .map(topic ->
-                                new StoriesView.Row(
-                                        topic.name(),
-                                        topics.question(topic)
-                                                .map(question -> question.slug().text())
-                                                .orElse(""),
-                                        all.stream()
-                                                .filter(saved ->
-                                                        saved.body().answers().contains(topic.id()))
-                                                .map(saved -> told.get(all.indexOf(saved)))
-                                                .toList()))
+                        .map(topic -> new StoriesView.Row(
+                                topic.name(),
+                                topics.question(topic)
+                                        .map(question -> question.slug().text())
+                                        .orElse(""),
+                                all.stream()
+                                        .filter(saved -> saved.body().answers().contains(topic.id()))
+                                        .map(saved -> told.get(all.indexOf(saved)))
+                                        .toList()))
                         .toList());
     }
 
@@ -150,15 +137,12 @@ final class StoryPages implements Routes {
         Topics topics = Topics.of(house.interview(), visit);
         Optional<Question> question =
                 Optional.ofNullable(context.queryParam("question")).flatMap(topics::question);
-        var answers =
-                topics.all().stream()
-                        .map(Topic::id)
-                        .filter(id ->
-                                question.filter(asked ->
-                                                asked.slug().text().equals(id)
-                                                        || asked.theme().equals(id))
-                                        .isPresent())
-                        .collect(Collectors.toCollection(TreeSet::new));
+        var answers = topics.all().stream()
+                .map(Topic::id)
+                .filter(id -> question.filter(asked ->
+                                asked.slug().text().equals(id) || asked.theme().equals(id))
+                        .isPresent())
+                .collect(Collectors.toCollection(TreeSet::new));
         question.ifPresent(asked -> answers.add(asked.slug().text()));
         show(
                 visit,
@@ -194,7 +178,11 @@ final class StoryPages implements Routes {
                 Chrome.Section.PRACTICE,
                 new WriteView(
                         id,
-                        isNew ? "new." + question.map(each -> each.slug().text()).orElse("") : id,
+                        isNew
+                                ? "new."
+                                        + question.map(each -> each.slug().text())
+                                                .orElse("")
+                                : id,
                         isNew,
                         Forms.seen(saved.map(Entry::at)),
                         story,
@@ -206,27 +194,26 @@ final class StoryPages implements Routes {
 
     private void save(Context context) {
         Visit visit = house.visit(context);
-        String id =
-                SubmissionId.of(context.pathParam("id")).orElseThrow(StoryPages::missing).text();
+        String id = SubmissionId.of(context.pathParam("id"))
+                .orElseThrow(StoryPages::missing)
+                .text();
         var parts = new EnumMap<Part, String>(Part.class);
         for (Part part : Part.values()) {
             parts.put(part, field(context, part.id()));
         }
-        var story =
-                new Story(
-                        field(context, "title"),
-                        parts,
-                        field(context, "numbers"),
-                        context.formParams("answers").stream()
-                                .filter(Slug::isSlug)
-                                .limit(ANSWERS_MAX)
-                                .collect(Collectors.toCollection(TreeSet::new)));
+        var story = new Story(
+                field(context, "title"),
+                parts,
+                field(context, "numbers"),
+                context.formParams("answers").stream()
+                        .filter(Slug::isSlug)
+                        .limit(ANSWERS_MAX)
+                        .collect(Collectors.toCollection(TreeSet::new)));
         Map<String, String> errors = errors(story);
         if (!errors.isEmpty()) {
             context.status(422);
-            Optional<Question> question =
-                    Optional.ofNullable(context.formParam("question"))
-                            .flatMap(Topics.of(house.interview(), visit)::question);
+            Optional<Question> question = Optional.ofNullable(context.formParam("question"))
+                    .flatMap(Topics.of(house.interview(), visit)::question);
             show(visit, context, id, story, question, errors);
             return;
         }
@@ -252,8 +239,7 @@ final class StoryPages implements Routes {
         story.parts().forEach((part, text) -> texts.put(part.id(), text));
         texts.forEach((field, text) -> {
             if (text.length() > TEXT_MAX) {
-                errors.put(
-                        field, "This is far too long to say out loud. Cut it to a few sentences.");
+                errors.put(field, "This is far too long to say out loud. Cut it to a few sentences.");
             }
         });
         return errors;

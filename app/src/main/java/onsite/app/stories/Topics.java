@@ -22,8 +22,7 @@ import onsite.exercise.interview.Theme;
 /// company asks.
 ///
 /// @param company whose principles they are; empty if the content folder doesn't have any
-public record Topics(
-        InterviewContent content, Optional<Company> company, Optional<Company> target) {
+public record Topics(InterviewContent content, Optional<Company> company, Optional<Company> target) {
     /// The themes of the questions that every company asks.
     private static final Set<String> COMMON = Set.of("leadership", "problem-solving", "teamwork");
 
@@ -42,12 +41,11 @@ public record Topics(
     }
 
     static Topics of(InterviewContent content, Visit visit) {
-        Optional<Company> target =
-                visit.journal()
-                        .entries(Kind.TARGET)
-                        .only()
-                        .flatMap(StoredTarget::company)
-                        .flatMap(content::company);
+        Optional<Company> target = visit.journal()
+                .entries(Kind.TARGET)
+                .only()
+                .flatMap(StoredTarget::company)
+                .flatMap(content::company);
         return new Topics(
                 content,
                 target.filter(company -> !principles(content, company).isEmpty())
@@ -65,31 +63,18 @@ public record Topics(
 
     List<Group> groups() {
         List<Group> groups = new ArrayList<>();
-        company.ifPresent(each ->
-                groups.add(
-                        new Group(
-                                each.name()
-                                        + (each.name().endsWith("s") ? "’" : "’s")
-                                        + " principles",
-                                principles(content, each).stream()
-                                        .map(theme ->
-                                                new Topic(
-                                                        theme.id(),
-                                                        theme.label(),
-                                                        weight(theme.id())))
-                                        .toList())));
-        groups.add(
-                new Group(
-                        "Common questions",
-                        questions()
-                                .filter(question -> COMMON.contains(question.theme()))
-                                .sorted(Comparator.comparing(Question::theme))
-                                .map(question ->
-                                        new Topic(
-                                                question.slug().text(),
-                                                question.name(),
-                                                weight(question.theme())))
-                                .toList()));
+        company.ifPresent(each -> groups.add(new Group(
+                each.name() + (each.name().endsWith("s") ? "’" : "’s") + " principles",
+                principles(content, each).stream()
+                        .map(theme -> new Topic(theme.id(), theme.label(), weight(theme.id())))
+                        .toList())));
+        groups.add(new Group(
+                "Common questions",
+                questions()
+                        .filter(question -> COMMON.contains(question.theme()))
+                        .sorted(Comparator.comparing(Question::theme))
+                        .map(question -> new Topic(question.slug().text(), question.name(), weight(question.theme())))
+                        .toList()));
         return groups;
     }
 
@@ -108,20 +93,23 @@ public record Topics(
     /// A question that a story about this topic answers, an easy one if there are several.
     Optional<Question> question(Topic topic) {
         return questions()
-                .filter(question ->
-                        question.slug().text().equals(topic.id())
-                                || question.theme().equals(topic.id()))
+                .filter(question -> question.slug().text().equals(topic.id())
+                        || question.theme().equals(topic.id()))
                 .min(Comparator.comparing(Question::difficulty));
     }
 
     Optional<Question> question(String slug) {
-        return questions().filter(question -> question.slug().text().equals(slug)).findFirst();
+        return questions()
+                .filter(question -> question.slug().text().equals(slug))
+                .findFirst();
     }
 
     /// What an interviewer could ask to hear a story, at the candidate's company if possible.
     List<Prompt> prompts(Story story) {
-        List<String> likely =
-                all().stream().map(Topic::id).filter(id -> story.answers().contains(id)).toList();
+        List<String> likely = all().stream()
+                .map(Topic::id)
+                .filter(id -> story.answers().contains(id))
+                .toList();
         return (likely.isEmpty() ? story.answers().stream() : likely.stream())
                 .flatMap(answer -> prompt(answer).stream())
                 .toList();
@@ -132,25 +120,19 @@ public record Topics(
     private Optional<Prompt> prompt(String answer) {
         return question(answer)
                 .map(Prompt::of)
-                .or(() ->
-                        content.questions().themes().stream()
-                                .filter(theme -> theme.round() == RoundType.BEHAVIORAL)
-                                .filter(theme -> theme.id().equals(answer))
-                                .map(theme ->
-                                        new Prompt(
-                                                "Tell me about a time you put “"
-                                                        + theme.label()
-                                                        + "” into practice.",
-                                                List.of()))
-                                .findFirst());
+                .or(() -> content.questions().themes().stream()
+                        .filter(theme -> theme.round() == RoundType.BEHAVIORAL)
+                        .filter(theme -> theme.id().equals(answer))
+                        .map(theme -> new Prompt(
+                                "Tell me about a time you put “" + theme.label() + "” into practice.", List.of()))
+                        .findFirst());
     }
 
     /// What interviewers at the candidate's company are likely to ask.
     List<Question> likely() {
         Set<String> themes = company.map(each -> each.typical().themes()).orElse(Set.of());
         return questions()
-                .filter(question ->
-                        COMMON.contains(question.theme()) || themes.contains(question.theme()))
+                .filter(question -> COMMON.contains(question.theme()) || themes.contains(question.theme()))
                 .toList();
     }
 

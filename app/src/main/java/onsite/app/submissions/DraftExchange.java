@@ -65,9 +65,7 @@ public final class DraftExchange {
         for (JsonNode each : body.path("before")) {
             if (!(each instanceof ObjectNode object) || before.size() == Drafts.EARLIER_MAX) {
                 throw new Refusal(
-                        422,
-                        "Invalid draft",
-                        "'before' must be a list of at most " + Drafts.EARLIER_MAX + " objects.");
+                        422, "Invalid draft", "'before' must be a list of at most " + Drafts.EARLIER_MAX + " objects.");
             }
             before.add(text(object));
         }
@@ -78,11 +76,8 @@ public final class DraftExchange {
                     "Invalid draft",
                     "A draft with a 'writer' also needs 'edit', a whole number that grows with each save.");
         }
-        Origin origin =
-                versioned ? new Origin(writer(body), body.path("edit").asLong()) : Origin.UNKNOWN;
-        Draft.Saved saved =
-                drafts.save(
-                        editor, text, origin, body.path("base").asLong(), before, clock.instant());
+        Origin origin = versioned ? new Origin(writer(body), body.path("edit").asLong()) : Origin.UNKNOWN;
+        Draft.Saved saved = drafts.save(editor, text, origin, body.path("base").asLong(), before, clock.instant());
         if (!versioned) {
             context.status(204);
             return;
@@ -96,9 +91,7 @@ public final class DraftExchange {
         String writer = Body.text(body, "writer");
         if (writer.length() > WRITER_CHARACTERS_MAX) {
             throw new Refusal(
-                    422,
-                    "Invalid draft",
-                    "'writer' can have at most " + WRITER_CHARACTERS_MAX + " characters.");
+                    422, "Invalid draft", "'writer' can have at most " + WRITER_CHARACTERS_MAX + " characters.");
         }
         return writer;
     }
@@ -118,15 +111,12 @@ public final class DraftExchange {
 
     /// Sends the current draft.
     public void get(Context context, Editor editor) {
-        Draft draft =
-                drafts.find(editor)
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        404,
-                                        "No draft",
-                                        "There is no draft of %s in %s."
-                                                .formatted(
-                                                        editor.place(), editor.language().id())));
+        Draft draft = drafts.find(editor)
+                .orElseThrow(() -> new Refusal(
+                        404,
+                        "No draft",
+                        "There is no draft of %s in %s."
+                                .formatted(editor.place(), editor.language().id())));
         Json.answer(
                 context,
                 json(draft.text(), draft.at())
@@ -138,27 +128,21 @@ public final class DraftExchange {
     /// Sends the draft's earlier versions, newest first, each with its verdict if it was submitted.
     public void earlier(Context context, Editor editor, ExerciseId exercise) {
         Map<String, Verdict> verdicts = new HashMap<>();
-        for (StoredSubmission stored :
-                history.newest(Optional.of(exercise), Optional.empty(), SUBMISSIONS_MAX)) {
+        for (StoredSubmission stored : history.newest(Optional.of(exercise), Optional.empty(), SUBMISSIONS_MAX)) {
             Submission submission = stored.submission();
             if (submission.language() == editor.language()) {
-                stored.judgement()
-                        .map(Judgement::verdict)
-                        .ifPresent(verdict -> {
-                            // An editor saves one file as it is, and several with their names.
-                            verdicts.putIfAbsent(
-                                    submission.files().firstEntry().getValue(), verdict);
-                            verdicts.putIfAbsent(EditorCode.join(submission.files()), verdict);
-                        });
+                stored.judgement().map(Judgement::verdict).ifPresent(verdict -> {
+                    // An editor saves one file as it is, and several with their names.
+                    verdicts.putIfAbsent(submission.files().firstEntry().getValue(), verdict);
+                    verdicts.putIfAbsent(EditorCode.join(submission.files()), verdict);
+                });
             }
         }
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         for (Draft.Earlier each : drafts.earlier(editor)) {
             ObjectNode json = json(each.text(), each.at());
             Optional.ofNullable(verdicts.get(each.text().source()))
-                    .ifPresent(verdict ->
-                            json.put("verdict", verdict.code())
-                                    .put("verdictLabel", verdict.label()));
+                    .ifPresent(verdict -> json.put("verdict", verdict.code()).put("verdictLabel", verdict.label()));
             list.add(json);
         }
         Json.answer(context, Json.object().set("earlier", list));

@@ -18,13 +18,10 @@ import onsite.exercise.Submission;
 ///
 /// @param available whether its toolchain is installed
 /// @param starter the code before the candidate types anything
-public record EditorCode(
-        String language, String label, boolean available, String starter, Optional<Draft> draft) {
-    private static final Pattern HEADER =
-            Pattern.compile("(?m)^//// ([A-Za-z]\\w*\\.(?:java|py|go|txt|md))(?:\n|$)");
+public record EditorCode(String language, String label, boolean available, String starter, Optional<Draft> draft) {
+    private static final Pattern HEADER = Pattern.compile("(?m)^//// ([A-Za-z]\\w*\\.(?:java|py|go|txt|md))(?:\n|$)");
 
-    public static EditorCode of(
-            Language language, boolean available, String starter, Optional<Draft> draft) {
+    public static EditorCode of(Language language, boolean available, String starter, Optional<Draft> draft) {
         return new EditorCode(language.id(), language.label(), available, starter, draft);
     }
 
@@ -60,25 +57,23 @@ public record EditorCode(
         json.put("sourceBytesMax", Submission.SOURCE_BYTES_MAX);
         ObjectNode languages = json.putObject("languages");
         for (EditorCode code : codes) {
-            ObjectNode each =
-                    languages
-                            .putObject(code.language())
-                            .put("label", code.label())
-                            .put("available", code.available())
-                            .put("starter", code.starter());
+            ObjectNode each = languages
+                    .putObject(code.language())
+                    .put("label", code.label())
+                    .put("available", code.available())
+                    .put("starter", code.starter());
             code.draft()
-                    .ifPresent(draft ->
-                            each.putObject("draft")
-                                    .put("text", draft.text().source())
-                                    .put(
-                                            "stated",
-                                            draft.text()
-                                                    .statedTime()
-                                                    .map(Growth::notation)
-                                                    .orElse(""))
-                                    .put("base", draft.version())
-                                    .put("writer", draft.origin().writer())
-                                    .put("edit", draft.origin().edit()));
+                    .ifPresent(draft -> each.putObject("draft")
+                            .put("text", draft.text().source())
+                            .put(
+                                    "stated",
+                                    draft.text()
+                                            .statedTime()
+                                            .map(Growth::notation)
+                                            .orElse(""))
+                            .put("base", draft.version())
+                            .put("writer", draft.origin().writer())
+                            .put("edit", draft.origin().edit()));
         }
         // Code may contain "</script>", which would end the element.
         return new Html(json.toString().replace("<", "\\u003c"));

@@ -55,8 +55,7 @@ public final class EventStream {
     }
 
     /// @param source sends the events to a listener; empty if there are none
-    public void follow(
-            Function<Consumer<SubmissionEvent>, Optional<Submissions.Subscription>> source)
+    public void follow(Function<Consumer<SubmissionEvent>, Optional<Submissions.Subscription>> source)
             throws InterruptedException {
         var listening = source.apply(events::add);
         if (listening.isEmpty()) {
@@ -83,7 +82,7 @@ public final class EventStream {
         }
         switch (event) {
             case SubmissionEvent.Queued(int ahead) ->
-                    write("queued", Json.object().put("ahead", ahead));
+                write("queued", Json.object().put("ahead", ahead));
             case SubmissionEvent.Compiling() -> write("compiling", Json.object());
             case SubmissionEvent.Running(int done, int total) -> {
                 if (done == 0 || System.nanoTime() - countedNanos >= COUNT_NANOS_MIN) {
@@ -92,10 +91,8 @@ public final class EventStream {
                 }
             }
             case SubmissionEvent.Remeasuring() -> write("remeasuring", Json.object());
-            case SubmissionEvent.Explaining(var verdict) ->
-                    write("explaining", JudgementJson.of(id.text(), verdict));
-            case SubmissionEvent.Judged(var judgement) ->
-                    write("verdict", JudgementJson.of(id.text(), judgement));
+            case SubmissionEvent.Explaining(var verdict) -> write("explaining", JudgementJson.of(id.text(), verdict));
+            case SubmissionEvent.Judged(var judgement) -> write("verdict", JudgementJson.of(id.text(), judgement));
             case SubmissionEvent.Postponed() -> {
                 if (!handedOver.getAsBoolean()) {
                     write("postponed", Json.object());

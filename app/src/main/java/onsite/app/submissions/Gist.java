@@ -19,10 +19,9 @@ public final class Gist {
         String tests = passed(judgement, scope instanceof Scope.Custom ? "input" : "test");
         return switch (scope) {
             case Scope.Custom _ -> tests;
-            case Scope.Samples _ ->
-                    accepted ? "The samples passed. Submit to run all tests." : tests;
+            case Scope.Samples _ -> accepted ? "The samples passed. Submit to run all tests." : tests;
             case Scope.All _ ->
-                    accepted ? judgement.complexity().flatMap(Gist::growth).orElse(tests) : tests;
+                accepted ? judgement.complexity().flatMap(Gist::growth).orElse(tests) : tests;
         };
     }
 
@@ -49,17 +48,14 @@ public final class Gist {
     }
 
     private static Optional<String> growth(MeasuredComplexity time) {
-        return time.measured()
-                .map(measured -> {
-                    String about = "About " + BigO.of(measured) + ", ";
-                    if (!time.isAsExpected()) {
-                        return about + "but " + BigO.of(time.expected()) + " is possible.";
-                    }
-                    return about
-                            + (time.timesReference().isPresent()
-                                    ? "but slower than our solution."
-                                    : "as fast as expected.");
-                });
+        return time.measured().map(measured -> {
+            String about = "About " + BigO.of(measured) + ", ";
+            if (!time.isAsExpected()) {
+                return about + "but " + BigO.of(time.expected()) + " is possible.";
+            }
+            return about
+                    + (time.timesReference().isPresent() ? "but slower than our solution." : "as fast as expected.");
+        });
     }
 
     /// Whether the code was rejected, or is slower than it should be.
@@ -68,9 +64,8 @@ public final class Gist {
                 || judgement.followUp().filter(Judgement.FollowUp::slow).isPresent()
                 || judgement
                         .complexity()
-                        .filter(time ->
-                                time.timesReference().isPresent()
-                                        || (time.measured().isPresent() && !time.isAsExpected()))
+                        .filter(time -> time.timesReference().isPresent()
+                                || (time.measured().isPresent() && !time.isAsExpected()))
                         .isPresent();
     }
 }

@@ -29,7 +29,10 @@ final class GroupMetrics {
     GroupMetrics(MeterRegistry registry) {
         this.registry = registry;
         gauge("database.up", "1 if the database answers", it -> it.up() ? 1 : 0);
-        gauge("jobs.waiting", "jobs that no worker has taken yet", it -> it.waiting().count());
+        gauge(
+                "jobs.waiting",
+                "jobs that no worker has taken yet",
+                it -> it.waiting().count());
         gauge(
                 "jobs.running",
                 "jobs that workers are judging or explaining",
@@ -51,9 +54,10 @@ final class GroupMetrics {
         gauge(
                 "workers.busy",
                 "the share of those cores that is in use, from 0 to 1",
-                it ->
-                        it.workers().stream().mapToDouble(one -> one.busy() * one.cores()).sum()
-                                / Math.max(1, it.cores()));
+                it -> it.workers().stream()
+                                .mapToDouble(one -> one.busy() * one.cores())
+                                .sum()
+                        / Math.max(1, it.cores()));
     }
 
     private void gauge(String name, String description, ToDoubleFunction<Seen> value) {
@@ -64,11 +68,10 @@ final class GroupMetrics {
 
     void saw(List<Job> jobs, List<Machine> machines, String edition) {
         List<Machine> all = machines.stream().filter(each -> each.cores() > 0).toList();
-        List<Machine> workers =
-                all.stream()
-                        .filter(each ->
-                                each.edition().equals(edition) && !each.languages().isEmpty())
-                        .toList();
+        List<Machine> workers = all.stream()
+                .filter(each ->
+                        each.edition().equals(edition) && !each.languages().isEmpty())
+                .toList();
         seen = new Seen(true, jobs, workers, all.size() - workers.size());
     }
 

@@ -54,11 +54,8 @@ final class GroupQueue implements JudgingQueue {
     private final Clock clock;
     private final List<Signals.Listening> listening;
     private final Map<SubmissionId, Followed> followed = new ConcurrentHashMap<>();
-    private final ScheduledThreadPoolExecutor thread =
-            new ScheduledThreadPoolExecutor(
-                    1,
-                    Thread.ofPlatform().daemon().name("following-jobs").factory(),
-                    new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("following-jobs").factory(), new ThreadPoolExecutor.DiscardPolicy());
     private volatile boolean closed;
     private int looksStranded;
 
@@ -87,17 +84,11 @@ final class GroupQueue implements JudgingQueue {
         this.clock = clock;
         store.machines().renew(self);
         Signals signals = store.signals();
-        listening =
-                List.of(
-                        signals.listen(Steps.TOPIC, text -> later(() -> step(text)), () -> {}),
-                        signals.listen(
-                                Jobs.JUDGED,
-                                id -> later(() -> read(new SubmissionId(id))),
-                                () -> later(this::catchUp)));
+        listening = List.of(
+                signals.listen(Steps.TOPIC, text -> later(() -> step(text)), () -> {}),
+                signals.listen(Jobs.JUDGED, id -> later(() -> read(new SubmissionId(id))), () -> later(this::catchUp)));
         long beat = Machines.BEAT.toMillis();
-        var _ =
-                thread.scheduleWithFixedDelay(
-                        () -> attempt(this::look), beat, beat, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(() -> attempt(this::look), beat, beat, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -112,7 +103,10 @@ final class GroupQueue implements JudgingQueue {
     @Override
     public void add(StoredSubmission stored) {
         store.together(() -> {
-            if (store.submissions().find(stored.id()).flatMap(StoredSubmission::judged).isEmpty()) {
+            if (store.submissions()
+                    .find(stored.id())
+                    .flatMap(StoredSubmission::judged)
+                    .isEmpty()) {
                 store.submissions().owe(stored.id());
                 addJob(stored.id(), stored.submission());
             }
@@ -122,8 +116,7 @@ final class GroupQueue implements JudgingQueue {
     @Override
     public void admit() {
         if (closed) {
-            throw new Refusal(
-                    503, "Unavailable", "This server is shutting down. Submit again in a moment.");
+            throw new Refusal(503, "Unavailable", "This server is shutting down. Submit again in a moment.");
         }
     }
 
@@ -133,8 +126,7 @@ final class GroupQueue implements JudgingQueue {
             throw new Refusal(
                     429,
                     "Too many submissions",
-                    WAITING_MAX
-                            + " of your submissions are already waiting. Submit again in a moment.");
+                    WAITING_MAX + " of your submissions are already waiting. Submit again in a moment.");
         }
     }
 
@@ -147,17 +139,11 @@ final class GroupQueue implements JudgingQueue {
 
     /// A worker may have been quicker, so this reads what is stored once signals can't be missed.
     private JudgingEvents watch(SubmissionId id, boolean own) {
-        Followed one =
-                followed.computeIfAbsent(
-                        id,
-                        _ ->
-                                new Followed(
-                                        new JudgingEvents(
-                                                id,
-                                                Optional.empty(),
-                                                own ? metrics.waitingStarted() : () -> {},
-                                                _ -> true),
-                                        own));
+        Followed one = followed.computeIfAbsent(
+                id,
+                _ -> new Followed(
+                        new JudgingEvents(id, Optional.empty(), own ? metrics.waitingStarted() : () -> {}, _ -> true),
+                        own));
         if (closed) {
             end(id, new SubmissionEvent.Postponed());
         }
@@ -191,14 +177,13 @@ final class GroupQueue implements JudgingQueue {
     }
 
     private void step(String text) {
-        Steps.read(text)
-                .ifPresent(step -> {
-                    Followed one = followed.get(step.id());
-                    if (one != null && one.events.announced().isEmpty()) {
-                        one.started = true;
-                        one.events.tell(step.event());
-                    }
-                });
+        Steps.read(text).ifPresent(step -> {
+            Followed one = followed.get(step.id());
+            if (one != null && one.events.announced().isEmpty()) {
+                one.started = true;
+                one.events.tell(step.event());
+            }
+        });
     }
 
     /// Tells listeners only what is stored, so all of them hear the same verdict.
@@ -228,8 +213,7 @@ final class GroupQueue implements JudgingQueue {
         Map<SubmissionId, Followed> before = Map.copyOf(followed);
         List<Job> all = jobs.all();
         group.saw(all, store.machines().living(), self.edition());
-        Map<SubmissionId, Job> byId =
-                all.stream().collect(Collectors.toMap(Job::id, Function.identity()));
+        Map<SubmissionId, Job> byId = all.stream().collect(Collectors.toMap(Job::id, Function.identity()));
         before.forEach((id, one) -> {
             Job job = byId.get(id);
             if (job == null) {

@@ -71,12 +71,9 @@ public record GrowthChart(
     }
 
     private static GrowthChart of(
-            String sentence,
-            Growth expected,
-            Optional<Growth> measured,
-            List<Point> all,
-            Quantity quantity) {
-        List<Point> points = all.stream().filter(p -> p.size() > 0 && p.amount() > 0).toList();
+            String sentence, Growth expected, Optional<Growth> measured, List<Point> all, Quantity quantity) {
+        List<Point> points =
+                all.stream().filter(p -> p.size() > 0 && p.amount() > 0).toList();
         String measuredLabel = "yours: " + measured.map(BigO::of).orElse("not clear");
         String askedLabel = "expected: " + BigO.of(expected);
         if (points.size() < 2) {
@@ -92,20 +89,14 @@ public record GrowthChart(
                     quantity.name(),
                     List.of());
         }
-        var x =
-                Scale.over(
-                        points.stream().mapToDouble(Point::size).toArray(), Plot.LEFT, Plot.RIGHT);
-        var y =
-                Scale.over(
-                        points.stream().mapToDouble(Point::amount).toArray(),
-                        Plot.BOTTOM,
-                        Plot.TOP);
+        var x = Scale.over(points.stream().mapToDouble(Point::size).toArray(), Plot.LEFT, Plot.RIGHT);
+        var y = Scale.over(points.stream().mapToDouble(Point::amount).toArray(), Plot.BOTTOM, Plot.TOP);
         var line = new StringBuilder();
         var wanted = new StringBuilder();
         List<Plot.Dot> dots = new ArrayList<>();
         List<Row> rows = new ArrayList<>();
-        double unit =
-                points.getFirst().amount() / value(expected, (double) points.getFirst().size());
+        double unit = points.getFirst().amount()
+                / value(expected, (double) points.getFirst().size());
         for (Point point : points) {
             String px = Plot.fixed(x.place((double) point.size()));
             String py = Plot.fixed(y.place((double) point.amount()));
@@ -155,8 +146,7 @@ public record GrowthChart(
         long last = values[values.length - 1];
         return LongStream.of(first, last)
                 .distinct()
-                .mapToObj(value ->
-                        new Plot.Tick(Plot.fixed(scale.place((double) value)), words.apply(value)))
+                .mapToObj(value -> new Plot.Tick(Plot.fixed(scale.place((double) value)), words.apply(value)))
                 .toList();
     }
 

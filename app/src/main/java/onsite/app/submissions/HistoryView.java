@@ -15,8 +15,7 @@ import onsite.exercise.ExerciseId;
 /// @param exercise if they are all for the same one
 /// @param older the address of those before these, when there are more
 /// @param next the next step; empty on the page of one exercise
-public record HistoryView(
-        Optional<Named> exercise, List<Row> rows, Optional<String> older, Optional<NextStep> next) {
+public record HistoryView(Optional<Named> exercise, List<Row> rows, Optional<String> older, Optional<NextStep> next) {
 
     public record Named(String address, String name) {}
 
@@ -45,9 +44,7 @@ public record HistoryView(
 
     public Map<String, List<Row>> days() {
         return rows.stream()
-                .collect(
-                        Collectors.groupingBy(
-                                row -> row.at().day(), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(row -> row.at().day(), LinkedHashMap::new, Collectors.toList()));
     }
 
     /// The page with all submissions for one exercise.

@@ -13,8 +13,7 @@ import onsite.judge.tests.PackageFault;
 /// [onsite.judge.Judge#validate].
 @FunctionalInterface
 public interface InputCheck {
-    Optional<String> complaint(Problem problem, String input)
-            throws PackageFault, IOException, InterruptedException;
+    Optional<String> complaint(Problem problem, String input) throws PackageFault, IOException, InterruptedException;
 
     /// Reads one or more inputs as a candidate wrote them.
     ///
@@ -42,8 +41,7 @@ public interface InputCheck {
         } catch (NotationException e) {
             throw new Refusal(422, "Invalid input", "Line " + e.line() + ": " + e.sentence());
         } catch (PackageFault | IOException e) {
-            throw new Refusal(
-                    500, "Broken problem", "Onsite couldn't check this input: " + e.getMessage());
+            throw new Refusal(500, "Broken problem", "Onsite couldn't check this input: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Refusal(503, "Unavailable", "Onsite is shutting down.");

@@ -14,24 +14,22 @@ public final class InputHelp {
     /// @return sentences; empty if an example says enough
     public static String of(Signature signature) {
         List<String> sentences = new ArrayList<>();
-        List<Type> types =
-                switch (signature) {
-                    case Signature.Function(var method, var _) -> {
-                        if (method.parameters().size() > 1) {
-                            sentences.add("Write one argument per line.");
-                        }
-                        yield method.parameters().stream().map(Parameter::type).toList();
-                    }
-                    case Signature.ClassOf type -> {
-                        sentences.add("Write one call per line, starting with the constructor.");
-                        yield Stream.concat(
-                                        type.constructor().stream(),
-                                        type.methods().stream()
-                                                .flatMap(method -> method.parameters().stream()))
-                                .map(Parameter::type)
-                                .toList();
-                    }
-                };
+        List<Type> types = switch (signature) {
+            case Signature.Function(var method, var _) -> {
+                if (method.parameters().size() > 1) {
+                    sentences.add("Write one argument per line.");
+                }
+                yield method.parameters().stream().map(Parameter::type).toList();
+            }
+            case Signature.ClassOf type -> {
+                sentences.add("Write one call per line, starting with the constructor.");
+                yield Stream.concat(
+                                type.constructor().stream(),
+                                type.methods().stream().flatMap(method -> method.parameters().stream()))
+                        .map(Parameter::type)
+                        .toList();
+            }
+        };
         if (types.stream().anyMatch(type -> has(type, Type.Scalar.STRING))) {
             sentences.add("Put strings in double quotes.");
         }
@@ -39,8 +37,7 @@ public final class InputHelp {
             sentences.add("Write a linked list as its values. An empty list is [].");
         }
         if (types.stream().anyMatch(type -> has(type, Type.Linked.TREE_NODE))) {
-            sentences.add(
-                    "Write a tree level by level, with null for a missing child. An empty tree is [].");
+            sentences.add("Write a tree level by level, with null for a missing child. An empty tree is [].");
         }
         if (types.stream().anyMatch(type -> has(type, Type.Linked.GRAPH_NODE))) {
             sentences.add("Write a graph as a list of neighbors for each node, from node 0.");

@@ -40,8 +40,7 @@ final class JudgingEvents implements Progress {
     /// @param person who waits; nobody if a server that was killed left it behind
     /// @param started called once, when the submission no longer waits
     /// @param keep stores a verdict before it is announced; returns false if that fails
-    JudgingEvents(
-            SubmissionId id, Optional<Person> person, Runnable started, Predicate<Judgement> keep) {
+    JudgingEvents(SubmissionId id, Optional<Person> person, Runnable started, Predicate<Judgement> keep) {
         this.id = id;
         this.person = person;
         this.started = started;

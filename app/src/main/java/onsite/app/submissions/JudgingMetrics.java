@@ -14,11 +14,10 @@ public final class JudgingMetrics {
     public JudgingMetrics(MeterRegistry registry) {
         this.registry = registry;
         registry.gauge("onsite.judge.queue.length", waiting);
-        wait =
-                Timer.builder("onsite.judge.queue.wait")
-                        .description("from acceptance to the first step of judging")
-                        .publishPercentileHistogram()
-                        .register(registry);
+        wait = Timer.builder("onsite.judge.queue.wait")
+                .description("from acceptance to the first step of judging")
+                .publishPercentileHistogram()
+                .register(registry);
     }
 
     MeterRegistry registry() {
@@ -39,12 +38,7 @@ public final class JudgingMetrics {
 
     void judged(Judgement judgement) {
         String language = judgement.language().id();
-        registry.counter(
-                        "onsite.verdicts",
-                        "verdict",
-                        judgement.verdict().code(),
-                        "language",
-                        language)
+        registry.counter("onsite.verdicts", "verdict", judgement.verdict().code(), "language", language)
                 .increment();
         time("onsite.judge.compile", language, judgement.timings().compile());
         time("onsite.judge.run", language, judgement.timings().run());

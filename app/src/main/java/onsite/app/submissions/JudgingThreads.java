@@ -29,25 +29,18 @@ final class JudgingThreads implements AutoCloseable {
     private static final int MAX = 200;
     private static final Duration CLOSING_MAX = Duration.ofSeconds(5);
 
-    private final ExecutorService threads =
-            Executors.newThreadPerTaskExecutor(
-                    Thread.ofPlatform().daemon().name("judging-", 1).factory());
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("judging-", 1).factory());
     private final Map<SubmissionId, JudgingEvents> all = new HashMap<>();
     private boolean closing;
 
     /// @throws Refusal if too many are waiting, or Onsite is shutting down
     synchronized void admit() {
         if (closing) {
-            throw new Refusal(
-                    503,
-                    "Unavailable",
-                    "Onsite is shutting down. Submit again after it has restarted.");
+            throw new Refusal(503, "Unavailable", "Onsite is shutting down. Submit again after it has restarted.");
         }
         if (all.size() >= MAX) {
-            throw new Refusal(
-                    503,
-                    "Unavailable",
-                    MAX + " submissions are already waiting. Submit again in a moment.");
+            throw new Refusal(503, "Unavailable", MAX + " submissions are already waiting. Submit again in a moment.");
         }
     }
 
@@ -81,14 +74,10 @@ final class JudgingThreads implements AutoCloseable {
     /// The announced verdict stays the same even if the explanation fails.
     ///
     /// @return empty if the submission should be judged at the next start
-    Optional<Judgement> judged(
-            Grader grader, Submission submission, Scope scope, JudgingEvents judging) {
+    Optional<Judgement> judged(Grader grader, Submission submission, Scope scope, JudgingEvents judging) {
         Optional<Judgement> judgement = Optional.empty();
         try {
-            judgement =
-                    Optional.of(
-                            new StallGuard(grader, Clock.systemUTC())
-                                    .grade(submission, scope, judging));
+            judgement = Optional.of(new StallGuard(grader, Clock.systemUTC()).grade(submission, scope, judging));
         } catch (InterruptedException e) {
             log.info("submission {} was interrupted", judging.id());
         } catch (RuntimeException e) {
@@ -99,7 +88,8 @@ final class JudgingThreads implements AutoCloseable {
         }
         return judging.announced().isPresent()
                 ? judgement
-                        .filter(each -> each.verdict() == judging.announced().get().verdict())
+                        .filter(each ->
+                                each.verdict() == judging.announced().get().verdict())
                         .or(judging::announced)
                 : judgement.filter(each -> !(isClosing() && each.verdict() == Verdict.JUDGE_ERROR));
     }

@@ -15,25 +15,19 @@ public final class Languages {
 
     public static Language named(String id, Function<String, RuntimeException> refusal) {
         return Language.of(id)
-                .orElseThrow(() ->
-                        refusal.apply(
-                                Wording.quoted(id)
-                                        + " isn't a language that Onsite supports. Use java, python or go."));
+                .orElseThrow(() -> refusal.apply(
+                        Wording.quoted(id) + " isn't a language that Onsite supports. Use java, python or go."));
     }
 
     public static Growth complexity(String notation, Function<String, RuntimeException> refusal) {
         return Growth.of(notation)
-                .orElseThrow(() ->
-                        refusal.apply(
-                                "%s isn't a complexity that Onsite knows. Use one of %s."
-                                        .formatted(Wording.quoted(notation), Growth.notations())));
+                .orElseThrow(() -> refusal.apply("%s isn't a complexity that Onsite knows. Use one of %s."
+                        .formatted(Wording.quoted(notation), Growth.notations())));
     }
 
-    public static void require(
-            Toolchain toolchain, Language language, Function<String, RuntimeException> refusal) {
+    public static void require(Toolchain toolchain, Language language, Function<String, RuntimeException> refusal) {
         if (!toolchain.isPresent()) {
-            throw refusal.apply(
-                    language.label() + " isn't installed. " + Words.capital(toolchain.advice()));
+            throw refusal.apply(language.label() + " isn't installed. " + Words.capital(toolchain.advice()));
         }
     }
 }

@@ -55,12 +55,7 @@ final class LocalQueue implements JudgingQueue {
             live.abandonMeasurements();
         }
         owed.add(person, id, submission, scope);
-        start(
-                id,
-                Optional.of(person),
-                graders.apply(submission.exercise()).orElseThrow(),
-                submission,
-                scope);
+        start(id, Optional.of(person), graders.apply(submission.exercise()).orElseThrow(), submission, scope);
     }
 
     @Override
@@ -95,18 +90,14 @@ final class LocalQueue implements JudgingQueue {
 
     @Override
     public void prepare(Person person, Submission draft) {
-        inBackground(
-                draft.exercise(), grader -> grader.prepare(draft, JudgingEvents.owner(person)));
+        inBackground(draft.exercise(), grader -> grader.prepare(draft, JudgingEvents.owner(person)));
     }
 
     /// The workshop may still be opening.
     private void inBackground(ExerciseId exercise, Consumer<Grader> work) {
         graders.apply(exercise)
-                .ifPresent(grader ->
-                        Thread.ofPlatform()
-                                .daemon()
-                                .name("preparing")
-                                .start(() -> prepare(grader, work)));
+                .ifPresent(
+                        grader -> Thread.ofPlatform().daemon().name("preparing").start(() -> prepare(grader, work)));
     }
 
     private void prepare(Grader grader, Consumer<Grader> work) {
@@ -126,8 +117,7 @@ final class LocalQueue implements JudgingQueue {
     public void recover() {
         try {
             Deque<SubmissionId> left = new ArrayDeque<>(owed.recover());
-            while (!left.isEmpty()
-                    && live.awaitFewerThan(left.size() > BACKLOG ? BACKLOG_AT_ONCE : 1)) {
+            while (!left.isEmpty() && live.awaitFewerThan(left.size() > BACKLOG ? BACKLOG_AT_ONCE : 1)) {
                 resume(left.remove(), StoredSubmission::owed);
             }
         } catch (RuntimeException e) {
@@ -140,34 +130,21 @@ final class LocalQueue implements JudgingQueue {
         owed.claim(
                         id,
                         wanted.and(stored ->
-                                graders.apply(stored.submission().exercise()).isPresent()
-                                        && mayRun.getAsBoolean()))
-                .ifPresent(stored ->
-                        start(
-                                id,
-                                Optional.empty(),
-                                graders.apply(stored.submission().exercise()).orElseThrow(),
-                                stored.submission(),
-                                stored.scope()));
+                                graders.apply(stored.submission().exercise()).isPresent() && mayRun.getAsBoolean()))
+                .ifPresent(stored -> start(
+                        id,
+                        Optional.empty(),
+                        graders.apply(stored.submission().exercise()).orElseThrow(),
+                        stored.submission(),
+                        stored.scope()));
     }
 
-    private void start(
-            SubmissionId id,
-            Optional<Person> person,
-            Grader grader,
-            Submission submission,
-            Scope scope) {
-        var judging =
-                new JudgingEvents(
-                        id,
-                        person,
-                        metrics.waitingStarted(),
-                        verdict -> owed.announce(id, verdict));
+    private void start(SubmissionId id, Optional<Person> person, Grader grader, Submission submission, Scope scope) {
+        var judging = new JudgingEvents(id, person, metrics.waitingStarted(), verdict -> owed.announce(id, verdict));
         live.start(judging, () -> run(grader, submission, scope, judging));
     }
 
-    private SubmissionEvent run(
-            Grader grader, Submission submission, Scope scope, JudgingEvents judging) {
+    private SubmissionEvent run(Grader grader, Submission submission, Scope scope, JudgingEvents judging) {
         SubmissionId id = judging.id();
         Optional<Judgement> judgement;
         try {
@@ -182,8 +159,7 @@ final class LocalQueue implements JudgingQueue {
             return new SubmissionEvent.Postponed();
         }
         metrics.judged(judgement.get());
-        return SubmissionEvent.last(
-                owed.finish(id, judgement.get()) ? judgement : judging.announced());
+        return SubmissionEvent.last(owed.finish(id, judgement.get()) ? judgement : judging.announced());
     }
 
     @Override

@@ -65,10 +65,7 @@ public final class Lookup {
         return SubmissionId.of(id)
                 .flatMap(submissions)
                 .orElseThrow(() ->
-                        new Refusal(
-                                404,
-                                "No such submission",
-                                "There is no submission " + Wording.quoted(id) + "."));
+                        new Refusal(404, "No such submission", "There is no submission " + Wording.quoted(id) + "."));
     }
 
     /// What `"complexity"` says about the growth of the running time; nothing if it is not there.
@@ -78,8 +75,7 @@ public final class Lookup {
         }
         String notation = Body.text(body, "complexity");
         return Optional.of(
-                Languages.complexity(
-                        notation, sentence -> new Refusal(422, "Unknown complexity", sentence)));
+                Languages.complexity(notation, sentence -> new Refusal(422, "Unknown complexity", sentence)));
     }
 
     /// `{"problem":…,"language":…,"source":…}` or, for several files, `"files":{NAME:TEXT}`; with
@@ -88,13 +84,10 @@ public final class Lookup {
         ExerciseId exercise = exercise(Body.text(body, "problem"));
         Language language = language(Body.text(body, "language"));
         Languages.require(
-                toolchains.apply(language),
-                language,
-                sentence -> new Refusal(422, "Missing toolchain", sentence));
-        SortedMap<String, String> files =
-                body.has("files")
-                        ? files(body.get("files"))
-                        : new TreeMap<>(Map.of(language.fileName(), Body.text(body, "source")));
+                toolchains.apply(language), language, sentence -> new Refusal(422, "Missing toolchain", sentence));
+        SortedMap<String, String> files = body.has("files")
+                ? files(body.get("files"))
+                : new TreeMap<>(Map.of(language.fileName(), Body.text(body, "source")));
         try {
             return new Submission(exercise, language, files, stated(body));
         } catch (IllegalArgumentException e) {
@@ -120,9 +113,7 @@ public final class Lookup {
         for (var field : json.properties()) {
             if (!field.getValue().isTextual()) {
                 throw new Refusal(
-                        422,
-                        "Invalid submission",
-                        "The file " + Wording.quoted(field.getKey()) + " must be a string.");
+                        422, "Invalid submission", "The file " + Wording.quoted(field.getKey()) + " must be a string.");
             }
             files.put(field.getKey(), field.getValue().textValue());
         }

@@ -56,12 +56,7 @@ public record ResultView(
     /// @param title such as `Smallest failing input`
     /// @param whole false when the input was too long to be kept and `input` is its beginning
     public record Evidence(
-            String id,
-            String title,
-            String input,
-            boolean whole,
-            Optional<Marked> expected,
-            Optional<Marked> actual) {}
+            String id, String title, String input, boolean whole, Optional<Marked> expected, Optional<Marked> actual) {}
 
     /// One of the samples or of the candidate's own inputs.
     public record Case(

@@ -35,8 +35,9 @@ import onsite.exercise.Verdict;
 
 /// Turns what is stored of a run into what is shown of it.
 public final class Results {
-    private static final JsonMapper JSON =
-            JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
 
     private final Clock clock;
     private final ZoneId zone;
@@ -65,9 +66,7 @@ public final class Results {
     /// The same for practice outside of mock rounds: with hints and the next step.
     ///
     /// @param variations the problems that follow up on a solved one
-    public Results with(
-            Function<ExerciseId, Optional<NextStep>> next,
-            Function<Slug, List<Problem>> variations) {
+    public Results with(Function<ExerciseId, Optional<NextStep>> next, Function<Slug, List<Problem>> variations) {
         return new Results(clock, zone, awaited, Optional.of(next), variations);
     }
 
@@ -77,9 +76,8 @@ public final class Results {
         Optional<Judgement> judged = stored.judgement();
         boolean all = stored.scope() instanceof Scope.All;
         List<CaseResult> cases = judged.map(Judgement::cases).orElse(List.of());
-        Optional<Failure> failure =
-                judged.flatMap(Judgement::failure)
-                        .or(() -> judged.flatMap(Judgement::followUp).flatMap(FollowUp::failure));
+        Optional<Failure> failure = judged.flatMap(Judgement::failure)
+                .or(() -> judged.flatMap(Judgement::followUp).flatMap(FollowUp::failure));
         Language language = stored.submission().language();
         return new ResultView(
                 stored.id().text(),
@@ -98,7 +96,11 @@ public final class Results {
                 failure.flatMap(Failure::firstLine),
                 judged.map(MessageView::of).orElse(List.of()),
                 all ? failure.map(f -> evidence(f, signature)).orElse(List.of()) : List.of(),
-                all ? List.of() : cases.stream().map(c -> sampleCase(c, cases, signature)).toList(),
+                all
+                        ? List.of()
+                        : cases.stream()
+                                .map(c -> sampleCase(c, cases, signature))
+                                .toList(),
                 all ? StatementView.of(stored) : Optional.empty(),
                 judged.flatMap(Judgement::complexity)
                         .filter(complexity -> !complexity.points().isEmpty())
@@ -112,10 +114,9 @@ public final class Results {
                         .filter(each -> all && each.explained())
                         .filter(each -> each.judgement().verdict() == Verdict.ACCEPTED)
                         .flatMap(_ -> next(stored.submission().exercise())),
-                problem.filter(_ ->
-                                all
-                                        && judged.filter(it -> it.verdict() == Verdict.ACCEPTED)
-                                                .isPresent())
+                problem.filter(_ -> all
+                                && judged.filter(it -> it.verdict() == Verdict.ACCEPTED)
+                                        .isPresent())
                         .map(solved -> variations.apply(solved.slug()))
                         .orElse(List.of()),
                 next.map(_ -> Exercises.address(stored.submission().exercise())).orElse(""),
@@ -130,8 +131,7 @@ public final class Results {
     public VerdictSign sign(StoredSubmission stored) {
         return stored.judgement()
                 .map(VerdictSign::of)
-                .orElseGet(() ->
-                        awaited.test(stored.id()) ? VerdictSign.WAITING : VerdictSign.NOT_JUDGED);
+                .orElseGet(() -> awaited.test(stored.id()) ? VerdictSign.WAITING : VerdictSign.NOT_JUDGED);
     }
 
     public Moment moment(StoredSubmission stored) {
@@ -149,12 +149,8 @@ public final class Results {
         return switch (judgement.verdict()) {
             case WRONG_ANSWER, RUN_TIME_ERROR -> "Finding the smallest input that fails…";
             case ACCEPTED -> "Measuring how time and memory grow…";
-            case TIME_LIMIT_EXCEEDED,
-                    MEMORY_LIMIT_EXCEEDED,
-                    OUTPUT_LIMIT_EXCEEDED,
-                    COMPILE_ERROR,
-                    JUDGE_ERROR ->
-                    "Measuring how the time grows…";
+            case TIME_LIMIT_EXCEEDED, MEMORY_LIMIT_EXCEEDED, OUTPUT_LIMIT_EXCEEDED, COMPILE_ERROR, JUDGE_ERROR ->
+                "Measuring how the time grows…";
         };
     }
 
@@ -169,14 +165,15 @@ public final class Results {
     private static List<ResultView.Fact> facts(Judgement judgement, Scope scope) {
         List<ResultView.Fact> facts = new ArrayList<>();
         if (judgement.testsTotal() > 0) {
-            facts.add(
-                    new ResultView.Fact(
-                            scope instanceof Scope.Custom ? "Inputs passed" : "Tests passed",
-                            judgement.testsPassed() + " of " + judgement.testsTotal()));
+            facts.add(new ResultView.Fact(
+                    scope instanceof Scope.Custom ? "Inputs passed" : "Tests passed",
+                    judgement.testsPassed() + " of " + judgement.testsTotal()));
         }
         if (!judgement.cases().isEmpty()) {
-            long slowest =
-                    judgement.cases().stream().mapToLong(CaseResult::cpuMicros).max().orElse(0);
+            long slowest = judgement.cases().stream()
+                    .mapToLong(CaseResult::cpuMicros)
+                    .max()
+                    .orElse(0);
             facts.add(new ResultView.Fact("Slowest test", Words.micros(slowest)));
         }
         if (judgement.memoryBytesMax() > 0) {
@@ -186,56 +183,46 @@ public final class Results {
         return facts;
     }
 
-    private static List<ResultView.Evidence> evidence(
-            Failure failure, Optional<Signature> signature) {
+    private static List<ResultView.Evidence> evidence(Failure failure, Optional<Signature> signature) {
         List<ResultView.Evidence> evidence = new ArrayList<>();
         failure.smallest()
-                .ifPresent(smallest ->
-                        evidence.add(
-                                shown(
-                                        "smallest-input",
-                                        "Smallest failing input",
-                                        smallest.input(),
-                                        Optional.of(smallest.expected()),
-                                        smallest.answer(),
-                                        signature)));
+                .ifPresent(smallest -> evidence.add(shown(
+                        "smallest-input",
+                        "Smallest failing input",
+                        smallest.input(),
+                        Optional.of(smallest.expected()),
+                        smallest.answer(),
+                        signature)));
         failure.input()
-                .ifPresent(input ->
-                        evidence.add(
-                                shown(
-                                        "failing-input",
-                                        failure.test().isEmpty()
-                                                ? "Failing test"
-                                                : "Failing test: " + failure.test(),
-                                        input,
-                                        failure.expected(),
-                                        failure.actual(),
-                                        signature)));
+                .ifPresent(input -> evidence.add(shown(
+                        "failing-input",
+                        failure.test().isEmpty() ? "Failing test" : "Failing test: " + failure.test(),
+                        input,
+                        failure.expected(),
+                        failure.actual(),
+                        signature)));
         return evidence;
     }
 
-    private static ResultView.Case sampleCase(
-            CaseResult test, List<CaseResult> all, Optional<Signature> signature) {
-        boolean firstFailure =
-                all.stream()
-                        .filter(other -> other.verdict() != Verdict.ACCEPTED)
-                        .findFirst()
-                        .map(other -> other.equals(test))
-                        .orElse(all.size() == 1);
+    private static ResultView.Case sampleCase(CaseResult test, List<CaseResult> all, Optional<Signature> signature) {
+        boolean firstFailure = all.stream()
+                .filter(other -> other.verdict() != Verdict.ACCEPTED)
+                .findFirst()
+                .map(other -> other.equals(test))
+                .orElse(all.size() == 1);
         return new ResultView.Case(
                 test.name(),
                 VerdictSign.of(test.verdict()),
                 firstFailure,
                 Words.micros(test.cpuMicros()),
                 test.input()
-                        .map(input ->
-                                shown(
-                                        "case-input-" + all.indexOf(test),
-                                        test.name(),
-                                        input,
-                                        test.expected(),
-                                        test.actual(),
-                                        signature)),
+                        .map(input -> shown(
+                                "case-input-" + all.indexOf(test),
+                                test.name(),
+                                input,
+                                test.expected(),
+                                test.actual(),
+                                signature)),
                 sentence(test.message()),
                 Legible.of(test.printed()));
     }
@@ -254,15 +241,9 @@ public final class Results {
         if (wanted.isPresent() && came.isPresent()) {
             Marked.Pair pair = Marked.Pair.of(wanted.get(), came.get());
             return new ResultView.Evidence(
-                    id,
-                    title,
-                    inputText,
-                    whole,
-                    Optional.of(pair.expected()),
-                    Optional.of(pair.actual()));
+                    id, title, inputText, whole, Optional.of(pair.expected()), Optional.of(pair.actual()));
         }
-        return new ResultView.Evidence(
-                id, title, inputText, whole, wanted.map(Marked::plain), came.map(Marked::plain));
+        return new ResultView.Evidence(id, title, inputText, whole, wanted.map(Marked::plain), came.map(Marked::plain));
     }
 
     /// A text that was cut is no JSON any more.

@@ -45,17 +45,13 @@ public final class SharedWorkshop implements AutoCloseable {
 
     /// For the server, whose pages ask for the waiver.
     public SharedWorkshop(Supplier<Workshop> opener, Waiver waiver) {
-        this(
-                opener,
-                waiver,
-                _ -> {
-                    throw refusal();
-                });
+        this(opener, waiver, _ -> {
+            throw refusal();
+        });
     }
 
     /// @param question gets the reasons why there is no sandbox; throws unless the user agrees
-    public SharedWorkshop(
-            Supplier<Workshop> opener, Waiver waiver, Consumer<List<String>> question) {
+    public SharedWorkshop(Supplier<Workshop> opener, Waiver waiver, Consumer<List<String>> question) {
         this.opener = opener;
         this.waiver = waiver;
         this.question = question;
@@ -81,13 +77,12 @@ public final class SharedWorkshop implements AutoCloseable {
 
     /// Begins after a pause, unless somebody needs it earlier or it's closed by then.
     public void openAfter(Duration pause) {
-        var _ =
-                closing.completeOnTimeout(false, pause.toMillis(), TimeUnit.MILLISECONDS)
-                        .thenAccept(closed -> {
-                            if (!closed) {
-                                open();
-                            }
-                        });
+        var _ = closing.completeOnTimeout(false, pause.toMillis(), TimeUnit.MILLISECONDS)
+                .thenAccept(closed -> {
+                    if (!closed) {
+                        open();
+                    }
+                });
     }
 
     /// Runs a quick task once the workshop is open, but doesn't open it.
@@ -166,9 +161,7 @@ public final class SharedWorkshop implements AutoCloseable {
     public boolean mayRun() {
         open();
         // A workshop that can't be opened runs nothing anyway, and says why to whoever needs it.
-        return (!isOpen() && opening.handle((_, failure) -> failure != null).join())
-                || isolates()
-                || waiver.isGiven();
+        return (!isOpen() && opening.handle((_, failure) -> failure != null).join()) || isolates() || waiver.isGiven();
     }
 
     public Waiver waiver() {
@@ -211,10 +204,9 @@ public final class SharedWorkshop implements AutoCloseable {
     @Override
     public void close() {
         closing.complete(true);
-        var _ =
-                ready.thenAccept(opened -> {
-                    opened.judge().close();
-                    opened.workshop().close();
-                });
+        var _ = ready.thenAccept(opened -> {
+            opened.judge().close();
+            opened.workshop().close();
+        });
     }
 }

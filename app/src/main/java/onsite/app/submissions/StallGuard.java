@@ -23,22 +23,18 @@ public record StallGuard(Grader grader, Clock clock) implements Grader {
     private static final Set<Verdict> TIMED =
             Set.of(Verdict.TIME_LIMIT_EXCEEDED, Verdict.COMPILE_ERROR, Verdict.JUDGE_ERROR);
 
-    private static final ScheduledExecutorService TICKS =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("ticking").factory());
+    private static final ScheduledExecutorService TICKS = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("ticking").factory());
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress)
-            throws InterruptedException {
+    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
         var stalls = new Stalls(clock);
         long tick = Stalls.TICK.toMillis();
-        var ticking =
-                TICKS.scheduleWithFixedDelay(stalls::count, tick, tick, TimeUnit.MILLISECONDS);
+        var ticking = TICKS.scheduleWithFixedDelay(stalls::count, tick, tick, TimeUnit.MILLISECONDS);
         try {
             for (int tries = 1; tries <= TRIES; tries++) {
                 int before = stalls.count();
-                Predicate<Judgement> trusted =
-                        each -> !TIMED.contains(each.verdict()) || stalls.count() == before;
+                Predicate<Judgement> trusted = each -> !TIMED.contains(each.verdict()) || stalls.count() == before;
                 // Hold back a verdict that won't count, because an announced one never changes.
                 var filter = new FilteredProgress(progress, trusted);
                 Judgement judgement = grader.grade(submission, scope, filter);

@@ -24,8 +24,7 @@ public record Statement(List<Block> blocks) {
         /// @param id of the element that holds the input's text
         /// @param input in the notation in which a candidate types inputs too
         /// @param answer empty for a class, whose calls show their results beside them
-        record Sample(
-                int number, String id, String input, String shown, String answer, Html explanation)
+        record Sample(int number, String id, String input, String shown, String answer, Html explanation)
                 implements Block {}
     }
 
@@ -45,10 +44,9 @@ public record Statement(List<Block> blocks) {
         Node node = Markdown.parse(text).getFirstChild();
         while (node != null) {
             Node next = node.getNext();
-            boolean example =
-                    node instanceof FencedCodeBlock block
-                            && block.getInfo() != null
-                            && block.getInfo().strip().equals("example");
+            boolean example = node instanceof FencedCodeBlock block
+                    && block.getInfo() != null
+                    && block.getInfo().strip().equals("example");
             if (example && examples < problem.examples().size()) {
                 prose = flush(blocks, prose);
                 blocks.add(sample(problem, examples++));
@@ -66,27 +64,24 @@ public record Statement(List<Block> blocks) {
     }
 
     private static String nodes(Signature signature) {
-        String written =
-                switch (signature) {
-                    case Signature.Function function -> function.methods().toString();
-                    case Signature.ClassOf type -> type.constructor() + " " + type.methods();
-                };
-        String sentences =
-                Stream.of(Type.Linked.values())
-                        .filter(node -> written.contains(node.toString()))
-                        .map(Statement::fields)
-                        .collect(Collectors.joining(" "));
+        String written = switch (signature) {
+            case Signature.Function function -> function.methods().toString();
+            case Signature.ClassOf type -> type.constructor() + " " + type.methods();
+        };
+        String sentences = Stream.of(Type.Linked.values())
+                .filter(node -> written.contains(node.toString()))
+                .map(Statement::fields)
+                .collect(Collectors.joining(" "));
         return sentences.isEmpty() ? "" : sentences + " In Go, these names are capitalized.";
     }
 
     private static String fields(Type.Linked node) {
         return switch (node) {
             case LIST_NODE ->
-                    "A `ListNode` has the fields `val` and `next`. Examples list the values, starting at the head.";
+                "A `ListNode` has the fields `val` and `next`. Examples list the values, starting at the head.";
             case TREE_NODE ->
-                    "A `TreeNode` has the fields `val`, `left`, and `right`. Examples list the values level by level, with `null` for a missing child.";
-            case GRAPH_NODE ->
-                    "A `GraphNode` has the fields `val` and `neighbors`, which is a list of nodes.";
+                "A `TreeNode` has the fields `val`, `left`, and `right`. Examples list the values level by level, with `null` for a missing child.";
+            case GRAPH_NODE -> "A `GraphNode` has the fields `val` and `neighbors`, which is a list of nodes.";
             case RANDOM_NODE -> "A `RandomNode` has the fields `val`, `next`, and `random`.";
         };
     }

@@ -18,34 +18,30 @@ import onsite.exercise.Judgement.Statement;
 /// @param outcome `confirmed`, `refuted`, `not clear`, or nothing where it was not compared
 /// @param icon see [Icons]
 /// @param tone the class that colors it
-public record StatementView(
-        String growth, String words, String reason, String outcome, String icon, String tone) {
+public record StatementView(String growth, String words, String reason, String outcome, String icon, String tone) {
 
     /// @return empty if nothing was stated
     public static Optional<StatementView> of(StoredSubmission stored) {
         return stored.submission()
                 .statedTime()
-                .map(stated ->
-                        stored.judgement()
-                                .flatMap(Judgement::complexity)
-                                .flatMap(MeasuredComplexity::statement)
-                                .map(StatementView::of)
-                                .orElseGet(() -> uncompared(stated)));
+                .map(stated -> stored.judgement()
+                        .flatMap(Judgement::complexity)
+                        .flatMap(MeasuredComplexity::statement)
+                        .map(StatementView::of)
+                        .orElseGet(() -> uncompared(stated)));
     }
 
     private static StatementView of(Statement statement) {
-        String icon =
-                switch (statement.outcome()) {
-                    case CONFIRMED -> "check";
-                    case REFUTED -> "x";
-                    case NOT_CLEAR -> "circle-dashed";
-                };
-        String tone =
-                switch (statement.outcome()) {
-                    case CONFIRMED -> "v-ac";
-                    case REFUTED -> "v-wa";
-                    case NOT_CLEAR -> "v-wait";
-                };
+        String icon = switch (statement.outcome()) {
+            case CONFIRMED -> "check";
+            case REFUTED -> "x";
+            case NOT_CLEAR -> "circle-dashed";
+        };
+        String tone = switch (statement.outcome()) {
+            case CONFIRMED -> "v-ac";
+            case REFUTED -> "v-wa";
+            case NOT_CLEAR -> "v-wait";
+        };
         return new StatementView(
                 Words.growth(statement.stated()),
                 Words.COMPLEXITY.statement(statement),
@@ -56,8 +52,7 @@ public record StatementView(
     }
 
     private static StatementView uncompared(Growth stated) {
-        return new StatementView(
-                Words.growth(stated), "", Words.COMPLEXITY.uncompared(stated), "", "", "v-wait");
+        return new StatementView(Words.growth(stated), "", Words.COMPLEXITY.uncompared(stated), "", "", "v-wait");
     }
 
     /// Whether it was compared with a measurement.

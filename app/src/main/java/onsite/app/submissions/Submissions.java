@@ -38,9 +38,8 @@ public final class Submissions implements AutoCloseable {
     /// What the command line has judged without storing it.
     private final JudgingThreads unstored = new JudgingThreads();
 
-    private final ScheduledExecutorService recovery =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("recovery").factory());
+    private final ScheduledExecutorService recovery = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("recovery").factory());
 
     /// For one person.
     ///
@@ -59,8 +58,7 @@ public final class Submissions implements AutoCloseable {
                 graders,
                 mayRun,
                 kept,
-                new LocalQueue(
-                        graders, mayRun, kept, new OwedJudgements(kept, claims, clock), metrics),
+                new LocalQueue(graders, mayRun, kept, new OwedJudgements(kept, claims, clock), metrics),
                 metrics,
                 clock,
                 random);
@@ -159,8 +157,7 @@ public final class Submissions implements AutoCloseable {
     ///
     /// @return a subscription; close it to stop listening
     /// @throws Refusal as [#submit] does
-    public Subscription judge(
-            SubmissionId id, Submission submission, Consumer<SubmissionEvent> listener) {
+    public Subscription judge(SubmissionId id, Submission submission, Consumer<SubmissionEvent> listener) {
         return judge(id, submission, grader(submission.exercise()), listener);
     }
 
@@ -171,21 +168,13 @@ public final class Submissions implements AutoCloseable {
     }
 
     private Subscription judge(
-            SubmissionId id,
-            Submission submission,
-            Grader grader,
-            Consumer<SubmissionEvent> listener) {
+            SubmissionId id, Submission submission, Grader grader, Consumer<SubmissionEvent> listener) {
         unstored.admit();
-        var judging =
-                new JudgingEvents(
-                        id, Optional.of(Person.LOCAL), metrics.waitingStarted(), verdict -> true);
+        var judging = new JudgingEvents(id, Optional.of(Person.LOCAL), metrics.waitingStarted(), verdict -> true);
         judging.markAwaited();
         judging.listen(listener);
         unstored.start(
-                judging,
-                () ->
-                        SubmissionEvent.last(
-                                unstored.judged(grader, submission, new Scope.All(), judging)));
+                judging, () -> SubmissionEvent.last(unstored.judged(grader, submission, new Scope.All(), judging)));
         return () -> {
             judging.leave(listener);
             judging.abandon();
@@ -209,11 +198,8 @@ public final class Submissions implements AutoCloseable {
 
     private Grader known(ExerciseId exercise) {
         return graders.apply(exercise)
-                .orElseThrow(() ->
-                        new Refusal(
-                                503,
-                                "Unavailable",
-                                "Onsite can't judge '" + exercise.shortText() + "'."));
+                .orElseThrow(
+                        () -> new Refusal(503, "Unavailable", "Onsite can't judge '" + exercise.shortText() + "'."));
     }
 
     /// Finishes measuring its complexity even if the person submits again, or others wait.
@@ -228,14 +214,10 @@ public final class Submissions implements AutoCloseable {
                 .filter(each -> !each.explained())
                 .isPresent()) {
             queue.follow(id)
-                    .ifPresent(judging ->
-                            judging.end()
-                                    .copy()
-                                    .completeOnTimeout(
-                                            new SubmissionEvent.Postponed(),
-                                            max.toMillis(),
-                                            TimeUnit.MILLISECONDS)
-                                    .join());
+                    .ifPresent(judging -> judging.end()
+                            .copy()
+                            .completeOnTimeout(new SubmissionEvent.Postponed(), max.toMillis(), TimeUnit.MILLISECONDS)
+                            .join());
         }
     }
 
@@ -245,10 +227,9 @@ public final class Submissions implements AutoCloseable {
     public Optional<Judgement> await(SubmissionId id) {
         Optional<JudgingEvents> underWay = queue.follow(id);
         underWay.ifPresent(JudgingEvents::markAwaited);
-        return underWay.map(judging ->
-                        judging.end().join() instanceof SubmissionEvent.Judged(var judgement)
-                                ? Optional.of(judgement)
-                                : Optional.<Judgement>empty())
+        return underWay.map(judging -> judging.end().join() instanceof SubmissionEvent.Judged(var judgement)
+                        ? Optional.of(judgement)
+                        : Optional.<Judgement>empty())
                 .orElseGet(() -> kept.find(id).flatMap(StoredSubmission::judgement));
     }
 
@@ -265,11 +246,10 @@ public final class Submissions implements AutoCloseable {
             judging.get().listen(listener);
             return Optional.of(() -> judging.get().leave(listener));
         }
-        return kept.find(id)
-                .map(stored -> {
-                    listener.accept(SubmissionEvent.last(stored.judgement()));
-                    return () -> {};
-                });
+        return kept.find(id).map(stored -> {
+            listener.accept(SubmissionEvent.last(stored.judgement()));
+            return () -> {};
+        });
     }
 
     /// Ends a listening.
@@ -282,9 +262,7 @@ public final class Submissions implements AutoCloseable {
     /// Judges what nobody is judging, because a server was killed: now, and again after every
     /// pause.
     public void recoverEvery(Duration pause) {
-        var _ =
-                recovery.scheduleWithFixedDelay(
-                        this::recover, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = recovery.scheduleWithFixedDelay(this::recover, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     boolean isHandedOver() {
@@ -302,7 +280,8 @@ public final class Submissions implements AutoCloseable {
                         .filter(stored ->
                                 // The verdict may have arrived since the caller checked.
                                 stored.judged().isPresent()
-                                        || stored.owed() && judges(stored.submission().exercise()))
+                                        || stored.owed()
+                                                && judges(stored.submission().exercise()))
                         .isPresent();
     }
 

@@ -26,7 +26,8 @@ public record TimeStrip(int width, List<Bar> bars, String slowest, List<Row> row
     }
 
     static TimeStrip of(List<CaseResult> cases) {
-        long slowest = Math.max(1, cases.stream().mapToLong(CaseResult::cpuMicros).max().orElse(1));
+        long slowest = Math.max(
+                1, cases.stream().mapToLong(CaseResult::cpuMicros).max().orElse(1));
         double step = Math.min(BAR_MAX, (double) WIDTH / Math.max(1, cases.size()));
         List<Bar> bars = new ArrayList<>();
         List<Row> rows = new ArrayList<>();
@@ -35,17 +36,15 @@ public record TimeStrip(int width, List<Bar> bars, String slowest, List<Row> row
             VerdictSign sign = VerdictSign.of(test.verdict());
             String time = Words.micros(test.cpuMicros());
             double height = Math.max(2, (HEIGHT - 2.0) * test.cpuMicros() / slowest);
-            bars.add(
-                    new Bar(
-                            Plot.fixed(i * step),
-                            Plot.fixed(HEIGHT - height),
-                            Plot.fixed(Math.max(1, step * 0.75)),
-                            Plot.fixed(height),
-                            sign.tone(),
-                            test.name() + ": " + sign.label() + ", " + time));
+            bars.add(new Bar(
+                    Plot.fixed(i * step),
+                    Plot.fixed(HEIGHT - height),
+                    Plot.fixed(Math.max(1, step * 0.75)),
+                    Plot.fixed(height),
+                    sign.tone(),
+                    test.name() + ": " + sign.label() + ", " + time));
             rows.add(new Row(test.name(), sign, time));
         }
-        return new TimeStrip(
-                (int) Math.ceil(step * cases.size()), bars, Words.micros(slowest), rows);
+        return new TimeStrip((int) Math.ceil(step * cases.size()), bars, Words.micros(slowest), rows);
     }
 }

@@ -19,14 +19,10 @@ public record VerdictOnly(Grader grader) implements Grader {
     }
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress)
-            throws InterruptedException {
-        var stopping =
-                new FilteredProgress(
-                        progress,
-                        verdict -> {
-                            throw new Stop(verdict);
-                        });
+    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
+        var stopping = new FilteredProgress(progress, verdict -> {
+            throw new Stop(verdict);
+        });
         try {
             return grader.grade(submission, scope, stopping);
         } catch (Stop stop) {

@@ -12,8 +12,7 @@ import onsite.exercise.Verdict;
 /// @param tone the class that colors it
 public record VerdictSign(String label, String icon, String tone) {
     public static final VerdictSign WAITING = new VerdictSign("Waiting", "circle-dashed", "v-wait");
-    public static final VerdictSign NOT_JUDGED =
-            new VerdictSign("Not judged", "circle-dashed", "v-wait");
+    public static final VerdictSign NOT_JUDGED = new VerdictSign("Not judged", "circle-dashed", "v-wait");
 
     public static VerdictSign of(Judgement judgement) {
         return of(judgement.verdict(), judgement.label());
@@ -24,8 +23,7 @@ public record VerdictSign(String label, String icon, String tone) {
     }
 
     public static VerdictSign of(Verdict verdict, String label) {
-        return new VerdictSign(
-                label, icon(verdict), "v-" + verdict.code().toLowerCase(Locale.ROOT));
+        return new VerdictSign(label, icon(verdict), "v-" + verdict.code().toLowerCase(Locale.ROOT));
     }
 
     private static String icon(Verdict verdict) {

@@ -9,9 +9,7 @@ import onsite.systems.run.Engine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "engines",
-        description = "Starts or stops PostgreSQL, Redis and RabbitMQ, for --with real.")
+@Command(name = "engines", description = "Starts or stops PostgreSQL, Redis and RabbitMQ, for --with real.")
 public final class EnginesCommand implements Callable<Integer> {
     /// What to do with the engines.
     enum Action {
@@ -31,26 +29,20 @@ public final class EnginesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        boolean done =
-                switch (action) {
-                    case start -> Engine.allUp() || Engine.start();
-                    case stop -> Engine.stop();
-                    case status -> true;
-                };
+        boolean done = switch (action) {
+            case start -> Engine.allUp() || Engine.start();
+            case stop -> Engine.stop();
+            case status -> true;
+        };
         for (Engine engine : Engine.values()) {
             surroundings
                     .terminal()
                     .out()
-                    .printf(
-                            "%-11s %s%n",
-                            engine.title(), engine.isUp() ? engine.address() : "not running");
+                    .printf("%-11s %s%n", engine.title(), engine.isUp() ? engine.address() : "not running");
         }
         if (!done) {
             throw new BadInput(
-                    "Some engines didn't "
-                            + action
-                            + ". On Debian, install them: apt-get install "
-                            + Engine.PACKAGES);
+                    "Some engines didn't " + action + ". On Debian, install them: apt-get install " + Engine.PACKAGES);
         }
         return Exit.DONE;
     }

@@ -129,7 +129,9 @@ final class LiveSystem implements AutoCloseable {
 
     /// Whether each server is up.
     List<Boolean> servers() {
-        return IntStream.range(0, system.serverPorts().size()).mapToObj(system::isUp).toList();
+        return IntStream.range(0, system.serverPorts().size())
+                .mapToObj(system::isUp)
+                .toList();
     }
 
     synchronized int rate() {

@@ -50,8 +50,7 @@ public final class LiveSystems implements AutoCloseable {
     /// Returns once all servers are ready. If this system runs already, it stays as it is.
     ///
     /// @throws Refusal if another system runs
-    synchronized LiveSystem startWithoutLoad(SystemGuide guide)
-            throws IOException, RunningSystem.StartFailed {
+    synchronized LiveSystem startWithoutLoad(SystemGuide guide) throws IOException, RunningSystem.StartFailed {
         if (current(guide.slug()).isPresent()) {
             return current.orElseThrow();
         }
@@ -63,8 +62,7 @@ public final class LiveSystems implements AutoCloseable {
                     "Stop the " + other.get().guide().name() + " first.");
         }
         stop();
-        var launch =
-                new Launch(PORT, INSTANCES, folder.resolve(guide.slug()), false, guide.options());
+        var launch = new Launch(PORT, INSTANCES, folder.resolve(guide.slug()), false, guide.options());
         var system = new LiveSystem(guide, RunningSystem.startOnFreePort(guide, launch));
         current = Optional.of(system);
         return system;

@@ -68,9 +68,7 @@ public record LiveView(
             if (last.succeeded() > 0) {
                 return RESPONDING;
             }
-            return last.failed() == 0
-                    ? STALLED
-                    : last.rejected() == last.failed() ? REJECTED : FAILING;
+            return last.failed() == 0 ? STALLED : last.rejected() == last.failed() ? REJECTED : FAILING;
         }
 
         public String title() {
@@ -88,10 +86,9 @@ public record LiveView(
     static LiveView of(LiveSystem system) {
         List<Sample> samples = system.samples();
         int rate = system.rate();
-        Load.Second last =
-                samples.isEmpty() || rate == 0
-                        ? new Load.Second(0, 0, 0, 0)
-                        : samples.getLast().load();
+        Load.Second last = samples.isEmpty() || rate == 0
+                ? new Load.Second(0, 0, 0, 0)
+                : samples.getLast().load();
         boolean responds = last.succeeded() > 0;
         List<Boolean> servers = system.servers();
         List<SystemGuide.Fault> faults = system.guide().faults();

@@ -60,12 +60,10 @@ public record LoadChart(
     static LoadChart of(List<Sample> samples, int rate, int width, int height) {
         int zero = height - BOTTOM - BAND;
         double millisMax = round(most(samples));
-        double requestsMax =
-                Math.max(
-                        Math.max(1, rate),
-                        max(samples, each -> each.load().succeeded() + each.load().failed()));
-        DoubleUnaryOperator latency =
-                millis -> zero - (zero - TOP) * Math.min(OFF_SCALE, millis / millisMax);
+        double requestsMax = Math.max(
+                Math.max(1, rate),
+                max(samples, each -> each.load().succeeded() + each.load().failed()));
+        DoubleUnaryOperator latency = millis -> zero - (zero - TOP) * Math.min(OFF_SCALE, millis / millisMax);
         int seconds = Math.max(SECONDS_MIN, samples.size());
         double step = (double) (width - LEFT) / (seconds - 1);
         double bottom = height - BOTTOM;
@@ -124,11 +122,10 @@ public record LoadChart(
     /// The p99 that nine of ten seconds don't exceed. The others end above the highest label, or
     /// one slow second would flatten the whole minute.
     private static double most(List<Sample> samples) {
-        double[] sorted =
-                samples.stream()
-                        .mapToDouble(sample -> sample.load().p99Millis())
-                        .sorted()
-                        .toArray();
+        double[] sorted = samples.stream()
+                .mapToDouble(sample -> sample.load().p99Millis())
+                .sorted()
+                .toArray();
         return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) * 9 / 10];
     }
 
@@ -150,10 +147,9 @@ public record LoadChart(
     }
 
     static String millis(double millis) {
-        String words =
-                millis < 1000
-                        ? Words.micros(Math.round(millis * 1000))
-                        : String.format(Locale.ROOT, "%.1f s", millis / 1000);
+        String words = millis < 1000
+                ? Words.micros(Math.round(millis * 1000))
+                : String.format(Locale.ROOT, "%.1f s", millis / 1000);
         return words.replace(".0 ", " ");
     }
 

@@ -26,10 +26,7 @@ public final class PatternPages implements Routes {
     /// @param code what's in the editor
     /// @param result empty until it's checked
     public record View(
-            CachePattern pattern,
-            String code,
-            Optional<PatternResult> result,
-            Optional<CachePattern> next) {}
+            CachePattern pattern, String code, Optional<PatternResult> result, Optional<CachePattern> next) {}
 
     private final House house;
     private final LiveSystems systems;
@@ -60,8 +57,7 @@ public final class PatternPages implements Routes {
         show(context, pattern, code, Optional.of(check(pattern, code)));
     }
 
-    private void show(
-            Context context, CachePattern pattern, String code, Optional<PatternResult> result) {
+    private void show(Context context, CachePattern pattern, String code, Optional<PatternResult> result) {
         List<CachePattern> all = CachePattern.all();
         var next = all.stream().skip(all.indexOf(pattern) + 1L).findFirst();
         var view = new View(pattern, code, result, next);
@@ -69,21 +65,19 @@ public final class PatternPages implements Routes {
     }
 
     /// Starts the cache if it isn't running, without load.
-    private PatternResult check(CachePattern pattern, String code)
-            throws IOException, InterruptedException {
+    private PatternResult check(CachePattern pattern, String code) throws IOException, InterruptedException {
         if (code.length() > CODE_LENGTH_MAX) {
             return PatternResult.notChecked("Keep your code under 20,000 characters.");
         }
         LiveSystem cache;
         try {
-            cache = systems.startWithoutLoad(SystemGuide.find(CachePattern.SYSTEM).orElseThrow());
+            cache = systems.startWithoutLoad(
+                    SystemGuide.find(CachePattern.SYSTEM).orElseThrow());
         } catch (Refusal e) {
             return PatternResult.notChecked(String.valueOf(e.getMessage()));
         } catch (RunningSystem.StartFailed e) {
             return PatternResult.notChecked(
-                    "The cache didn't start. "
-                            + e.getMessage()
-                            + " Click “Check it” to try again.");
+                    "The cache didn't start. " + e.getMessage() + " Click “Check it” to try again.");
         }
         Optional<PatternResult> obstacle = obstacle(cache);
         if (obstacle.isPresent()) {
@@ -107,10 +101,7 @@ public final class PatternPages implements Routes {
 
     private static CachePattern pattern(Context context) {
         return CachePattern.find(context.pathParam("pattern"))
-                .orElseThrow(() ->
-                        new Refusal(
-                                404,
-                                "No such exercise",
-                                "The distributed cache's page lists them all."));
+                .orElseThrow(
+                        () -> new Refusal(404, "No such exercise", "The distributed cache's page lists them all."));
     }
 }

@@ -26,8 +26,7 @@ final class Readings {
     private static final Pattern SECTION = Pattern.compile("(?m)^## ");
     private static final Pattern STEP = Pattern.compile("(?m)^\\d+\\. ");
     private static final Pattern CLASS = Pattern.compile("`([A-Z]\\w+)`");
-    private static final Pattern BLOCK =
-            Pattern.compile("(?m)^import (onsite\\.systems\\.blocks\\.\\w+\\.(\\w+));");
+    private static final Pattern BLOCK = Pattern.compile("(?m)^import (onsite\\.systems\\.blocks\\.\\w+\\.(\\w+));");
 
     private static final Pattern HEAD = Pattern.compile("(?m)^(package|import) .*;\\R");
 
@@ -38,31 +37,25 @@ final class Readings {
         String intro = sections.getFirst();
         var example = guide.example();
         return new Reading(
-                Markdown.render(
-                        intro.substring(intro.indexOf(guide.summary()) + guide.summary().length())),
-                new Request(
-                        line(example.intro()),
-                        example.command(),
-                        example.answer(),
-                        line(example.next())),
+                Markdown.render(intro.substring(
+                        intro.indexOf(guide.summary()) + guide.summary().length())),
+                new Request(line(example.intro()), example.command(), example.answer(), line(example.next())),
                 sections.stream()
                         .filter(section -> title(section).equals(SOURCE))
                         .findFirst()
                         .map(section -> steps(guide, section.substring(SOURCE.length())))
                         .orElse(List.of()),
                 guide.experiments().stream()
-                        .map(each ->
-                                new Experiment(
-                                        line(each.question()),
-                                        line(each.watch()),
-                                        Markdown.render(each.explanation()),
-                                        !each.setup().isEmpty()))
+                        .map(each -> new Experiment(
+                                line(each.question()),
+                                line(each.watch()),
+                                Markdown.render(each.explanation()),
+                                !each.setup().isEmpty()))
                         .toList(),
-                Markdown.render(
-                        sections.stream()
-                                .skip(1)
-                                .filter(section -> !SHOWN_ELSEWHERE.contains(title(section)))
-                                .collect(Collectors.joining("## ", "## ", ""))));
+                Markdown.render(sections.stream()
+                        .skip(1)
+                        .filter(section -> !SHOWN_ELSEWHERE.contains(title(section)))
+                        .collect(Collectors.joining("## ", "## ", ""))));
     }
 
     /// Without a paragraph around it.
@@ -78,27 +71,21 @@ final class Readings {
         Map<String, String> sources = new HashMap<>();
         Map<String, String> blocks = new HashMap<>();
         for (String name : classes(section)) {
-            SystemGuide.source(guide.packageName() + "." + name + ".java")
-                    .ifPresent(source -> {
-                        sources.put(name, source);
-                        BLOCK.matcher(source)
-                                .results()
-                                .forEach(block -> blocks.put(block.group(2), block.group(1)));
-                    });
+            SystemGuide.source(guide.packageName() + "." + name + ".java").ifPresent(source -> {
+                sources.put(name, source);
+                BLOCK.matcher(source).results().forEach(block -> blocks.put(block.group(2), block.group(1)));
+            });
         }
         blocks.forEach((name, path) ->
-                SystemGuide.source(path + ".java")
-                        .ifPresent(source -> sources.putIfAbsent(name, source)));
+                SystemGuide.source(path + ".java").ifPresent(source -> sources.putIfAbsent(name, source)));
         return STEP.splitAsStream(section)
                 .filter(step -> !step.isBlank())
-                .map(step ->
-                        new Step(
-                                line(step.strip().replaceAll("\\s+", " ")),
-                                classes(step).stream()
-                                        .flatMap(name ->
-                                                Optional.ofNullable(sources.get(name)).stream()
-                                                        .map(source -> file(name, source)))
-                                        .toList()))
+                .map(step -> new Step(
+                        line(step.strip().replaceAll("\\s+", " ")),
+                        classes(step).stream()
+                                .flatMap(name -> Optional.ofNullable(sources.get(name)).stream()
+                                        .map(source -> file(name, source)))
+                                .toList()))
                 .toList();
     }
 

@@ -37,13 +37,11 @@ public record SystemMap(List<List<Part>> layers) {
     /// @param faults that are switched on
     /// @param servers whether each is up
     static SystemMap of(SystemGuide guide, List<Fault> faults, List<Boolean> servers) {
-        return new SystemMap(
-                guide.parts().stream()
-                        .map(layer ->
-                                layer.stream()
-                                        .flatMap(name -> parts(name, faults, servers))
-                                        .toList())
-                        .toList());
+        return new SystemMap(guide.parts().stream()
+                .map(layer -> layer.stream()
+                        .flatMap(name -> parts(name, faults, servers))
+                        .toList())
+                .toList());
     }
 
     /// `Servers` are as many parts as there are servers. All others are one.
@@ -51,13 +49,10 @@ public record SystemMap(List<List<Part>> layers) {
         if (!SystemGuide.ONE_PER_SERVER.contains(name)) {
             return Stream.of(new Part(name, trouble(faults, List.of(name))));
         }
-        return IntStream.rangeClosed(1, servers.size())
-                .mapToObj(number -> {
-                    String one = name.substring(0, name.length() - 1) + " " + number;
-                    return new Part(
-                            one,
-                            servers.get(number - 1) ? trouble(faults, List.of(name, one)) : DOWN);
-                });
+        return IntStream.rangeClosed(1, servers.size()).mapToObj(number -> {
+            String one = name.substring(0, name.length() - 1) + " " + number;
+            return new Part(one, servers.get(number - 1) ? trouble(faults, List.of(name, one)) : DOWN);
+        });
     }
 
     private static String trouble(List<Fault> faults, List<String> names) {
@@ -87,13 +82,9 @@ public record SystemMap(List<List<Part>> layers) {
                     Part sender = layers.get(i - 1).get(from);
                     Part receiver = layers.get(i).get(to);
                     boolean cut = sender.isDown() || receiver.isDown();
-                    shapes.add(
-                            new Shape.Line(
-                                    arrow(
-                                            box(i - 1, from, breadth, down),
-                                            box(i, to, breadth, down),
-                                            down),
-                                    cut ? "off" : receiver.isBroken() ? "bad" : ""));
+                    shapes.add(new Shape.Line(
+                            arrow(box(i - 1, from, breadth, down), box(i, to, breadth, down), down),
+                            cut ? "off" : receiver.isBroken() ? "bad" : ""));
                 }
             }
         }
@@ -102,15 +93,13 @@ public record SystemMap(List<List<Part>> layers) {
                 add(layers.get(i).get(j), box(i, j, breadth, down), shapes);
             }
         }
-        return new Drawing(
-                List.of(
-                        new Drawing.Step(
-                                new Picture(
-                                        (down ? breadth : length) + 2 * EDGE,
-                                        (down ? length : breadth) + 2 * EDGE,
-                                        description(),
-                                        shapes),
-                                "")));
+        return new Drawing(List.of(new Drawing.Step(
+                new Picture(
+                        (down ? breadth : length) + 2 * EDGE,
+                        (down ? length : breadth) + 2 * EDGE,
+                        description(),
+                        shapes),
+                "")));
     }
 
     private Shape.Box box(int layer, int number, int breadth, boolean down) {
@@ -120,12 +109,7 @@ public record SystemMap(List<List<Part>> layers) {
         double first = (breadth - count * size - (count - 1) * BESIDE) / 2.0;
         double across = EDGE + first + number * (size + BESIDE);
         double along = EDGE + layer * ((down ? HEIGHT : WIDTH) + BETWEEN);
-        return new Shape.Box(
-                down ? across : along,
-                down ? along : across,
-                WIDTH,
-                HEIGHT,
-                part.isBroken() ? "bad" : "");
+        return new Shape.Box(down ? across : along, down ? along : across, WIDTH, HEIGHT, part.isBroken() ? "bad" : "");
     }
 
     private static void add(Part part, Shape.Box box, List<Shape> shapes) {

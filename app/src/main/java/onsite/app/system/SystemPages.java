@@ -60,21 +60,19 @@ public final class SystemPages implements Routes {
         Visit visit = house.visit(context);
         SystemGuide guide = guide(context);
         ExerciseId question = ExerciseId.question(new Slug(guide.slug()));
-        var view =
-                new SystemView(
-                        guide,
-                        systems.current(guide.slug()).map(LiveView::of),
-                        systems.inUse().map(LiveSystem::guide),
-                        Readings.of(
-                                systems.current(guide.slug())
-                                        .map(live -> guide.on(URI.create(live.address()).getPort()))
-                                        .orElse(guide)),
-                        visit.practice()
-                                .exercises()
-                                .find(question)
-                                .map(each -> Exercises.address(each.id()))
-                                .orElse(""),
-                        failure);
+        var view = new SystemView(
+                guide,
+                systems.current(guide.slug()).map(LiveView::of),
+                systems.inUse().map(LiveSystem::guide),
+                Readings.of(systems.current(guide.slug())
+                        .map(live -> guide.on(URI.create(live.address()).getPort()))
+                        .orElse(guide)),
+                visit.practice()
+                        .exercises()
+                        .find(question)
+                        .map(each -> Exercises.address(each.id()))
+                        .orElse(""),
+                failure);
         house.show(context, "system/system", guide.name(), Chrome.Section.PRACTICE, view);
     }
 
@@ -105,10 +103,7 @@ public final class SystemPages implements Routes {
     private void load(Context context) {
         int rate = Forms.whole(context, "rate");
         if (rate < 0 || rate > LiveView.RATE_MAX) {
-            throw new Refusal(
-                    422,
-                    "Too much load",
-                    "Choose 0 to " + LiveView.RATE_MAX + " requests a second.");
+            throw new Refusal(422, "Too much load", "Choose 0 to " + LiveView.RATE_MAX + " requests a second.");
         }
         running(context).rate(rate);
         back(context);
@@ -136,8 +131,7 @@ public final class SystemPages implements Routes {
         if (!number.matches("\\d")
                 || Integer.parseInt(number) >= all.size()
                 || all.get(Integer.parseInt(number)).setup().isEmpty()) {
-            throw new Refusal(
-                    404, "No such experiment", "The page can't run experiment " + number + ".");
+            throw new Refusal(404, "No such experiment", "The page can't run experiment " + number + ".");
         }
         try {
             system.tryExperiment(Integer.parseInt(number));
@@ -166,12 +160,10 @@ public final class SystemPages implements Routes {
         try {
             long known = 0;
             while (known >= 0) {
-                long seconds =
-                        system.isPresent() ? system.get().await(known, HEARTBEAT_MILLIS) : -1;
-                String event =
-                        seconds < 0
-                                ? "event: end\ndata:\n\n"
-                                : seconds == known ? ": still there\n\n" : live(system.get());
+                long seconds = system.isPresent() ? system.get().await(known, HEARTBEAT_MILLIS) : -1;
+                String event = seconds < 0
+                        ? "event: end\ndata:\n\n"
+                        : seconds == known ? ": still there\n\n" : live(system.get());
                 response.getOutputStream().write(event.getBytes(StandardCharsets.UTF_8));
                 response.flushBuffer();
                 known = seconds;
@@ -192,20 +184,14 @@ public final class SystemPages implements Routes {
     private LiveSystem running(Context context) {
         SystemGuide guide = guide(context);
         return systems.current(guide.slug())
-                .orElseThrow(() ->
-                        new Refusal(
-                                409,
-                                "Not running",
-                                "The " + guide.name() + " has stopped. Start it first."));
+                .orElseThrow(
+                        () -> new Refusal(409, "Not running", "The " + guide.name() + " has stopped. Start it first."));
     }
 
     private static SystemGuide guide(Context context) {
         return SystemGuide.find(context.pathParam("slug"))
-                .orElseThrow(() ->
-                        new Refusal(
-                                404,
-                                "No such system",
-                                "The Systems page lists everything you can run."));
+                .orElseThrow(
+                        () -> new Refusal(404, "No such system", "The Systems page lists everything you can run."));
     }
 
     private static void back(Context context) {

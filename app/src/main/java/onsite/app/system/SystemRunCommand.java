@@ -46,13 +46,11 @@ public final class SystemRunCommand implements Callable<Integer> {
     @Option(names = "--data", paramLabel = "DIR", description = "folder for its data")
     private Optional<Path> data = Optional.empty();
 
-    @Option(
-            names = "--with",
-            paramLabel = "real",
-            description = "use PostgreSQL, Redis and RabbitMQ")
+    @Option(names = "--with", paramLabel = "real", description = "use PostgreSQL, Redis and RabbitMQ")
     private Storage storage = Storage.embedded;
 
-    @Unmatched private List<String> options = new ArrayList<>();
+    @Unmatched
+    private List<String> options = new ArrayList<>();
 
     public SystemRunCommand(Surroundings surroundings, InputStream typed) {
         this.surroundings = surroundings;
@@ -61,26 +59,19 @@ public final class SystemRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        SystemGuide guide =
-                SystemGuide.find(slug)
-                        .orElseThrow(() ->
-                                new BadInput(
-                                        "There is no system "
-                                                + slug
-                                                + ". See ./onsite system list."));
+        SystemGuide guide = SystemGuide.find(slug)
+                .orElseThrow(() -> new BadInput("There is no system " + slug + ". See ./onsite system list."));
         RunningSystem system = start(guide);
         var stopped = new CountDownLatch(1);
         Runtime.getRuntime()
-                .addShutdownHook(
-                        new Thread(
-                                () -> {
-                                    system.close();
-                                    stopped.countDown();
-                                },
-                                "shutdown"));
+                .addShutdownHook(new Thread(
+                        () -> {
+                            system.close();
+                            stopped.countDown();
+                        },
+                        "shutdown"));
         var out = surroundings.terminal().out();
-        out.println(
-                guide.name() + " is ready at " + system.address() + " (press Ctrl+C to stop it)");
+        out.println(guide.name() + " is ready at " + system.address() + " (press Ctrl+C to stop it)");
         out.println("Send a request from another terminal:");
         guide.on(port).example().command().lines().forEach(line -> out.println("  " + line));
         var console = new SystemConsole(guide, system, out);
@@ -94,13 +85,11 @@ public final class SystemRunCommand implements Callable<Integer> {
     }
 
     private RunningSystem start(SystemGuide guide) throws IOException {
-        Path folder =
-                data.orElseGet(
-                        () -> surroundings.home().directory().resolve("systems").resolve(slug));
+        Path folder = data.orElseGet(
+                () -> surroundings.home().directory().resolve("systems").resolve(slug));
         try {
             return RunningSystem.start(
-                    guide,
-                    new Launch(port, instances, folder, storage == Storage.real, ownOptions()));
+                    guide, new Launch(port, instances, folder, storage == Storage.real, ownOptions()));
         } catch (RunningSystem.PortTaken e) {
             throw new BadInput(e.getMessage() + " Choose another one with --port.", e);
         } catch (RunningSystem.StartFailed | IllegalArgumentException e) {

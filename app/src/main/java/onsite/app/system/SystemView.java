@@ -22,12 +22,7 @@ public record SystemView(
     /// What candidates read about it.
     ///
     /// @param rest sections that only this system has
-    public record Reading(
-            Html intro,
-            Request request,
-            List<Step> steps,
-            List<Experiment> experiments,
-            Html rest) {}
+    public record Reading(Html intro, Request request, List<Step> steps, List<Experiment> experiments, Html rest) {}
 
     /// A request to copy, and its answer.
     public record Request(Html intro, String command, String answer, Html next) {}

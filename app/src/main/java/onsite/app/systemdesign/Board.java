@@ -26,14 +26,8 @@ import onsite.simulation.design.Kind;
 /// @param at the name of the part that's being edited
 /// @param drawing empty if it can't run
 /// @param mistakes why it can't
-public record Board(
-        Interviewing now,
-        List<Shape> shapes,
-        String at,
-        Optional<Drawing> drawing,
-        List<String> mistakes) {
-    private static final Set<String> CALLERS =
-            Set.of("balancer", "service", "sockets", "worker", "queue");
+public record Board(Interviewing now, List<Shape> shapes, String at, Optional<Drawing> drawing, List<String> mistakes) {
+    private static final Set<String> CALLERS = Set.of("balancer", "service", "sockets", "worker", "queue");
 
     private static final Set<String> STORES = Set.of("database", "index", "storage", "external");
 
@@ -50,14 +44,9 @@ public record Board(
 
     static Board of(Interviewing now, String at) {
         var mistakes = new ArrayList<String>();
-        Optional<Drawing> drawing =
-                now.drawn((line, sentence) -> mistakes.add(mistake(line, sentence)));
+        Optional<Drawing> drawing = now.drawn((line, sentence) -> mistakes.add(mistake(line, sentence)));
         return new Board(
-                now,
-                Shapes.of(now.drawing()).orElse(List.of()),
-                at,
-                drawing,
-                now.hasDrawn() ? mistakes : List.of());
+                now, Shapes.of(now.drawing()).orElse(List.of()), at, drawing, now.hasDrawn() ? mistakes : List.of());
     }
 
     static String mistake(int line, String sentence) {
@@ -83,13 +72,12 @@ public record Board(
 
     /// Empty until the candidate has asked for it.
     public String budget() {
-        return now.confirmed().stream().anyMatch(Fact::isBudget)
-                ? Measured.dollars(now.budget())
-                : "";
+        return now.confirmed().stream().anyMatch(Fact::isBudget) ? Measured.dollars(now.budget()) : "";
     }
 
     public boolean overBudget() {
-        return !budget().isEmpty() && drawing.filter(it -> it.cost() > now.budget()).isPresent();
+        return !budget().isEmpty()
+                && drawing.filter(it -> it.cost() > now.budget()).isPresent();
     }
 
     /// How to meet a need is part of the question, so hints wait until the design has run.
@@ -98,11 +86,7 @@ public record Board(
         List<Requirement> all = new ArrayList<>();
         for (Need need : now.interview().needs()) {
             boolean met = drawing.filter(it -> !it.unmet().contains(need)).isPresent();
-            all.add(
-                    new Requirement(
-                            need.says(),
-                            met,
-                            hints && !met && drawing.isPresent() ? need.hint() : ""));
+            all.add(new Requirement(need.says(), met, hints && !met && drawing.isPresent() ? need.hint() : ""));
         }
         return all;
     }
@@ -115,10 +99,9 @@ public record Board(
     /// store something.
     public String caller() {
         return selected()
-                .or(() ->
-                        shapes.reversed().stream()
-                                .filter(it -> CALLERS.contains(it.setting("kind")))
-                                .findFirst())
+                .or(() -> shapes.reversed().stream()
+                        .filter(it -> CALLERS.contains(it.setting("kind")))
+                        .findFirst())
                 .or(() -> shapes.reversed().stream().findFirst())
                 .map(Shape::name)
                 .orElse("");
@@ -147,8 +130,8 @@ public record Board(
         Set<String> choices = new LinkedHashSet<>(List.of(""));
         choices.addAll(kinds());
         for (String without : kinds().reversed()) {
-            choices.add(
-                    String.join(", ", kinds().stream().filter(it -> !it.equals(without)).toList()));
+            choices.add(String.join(
+                    ", ", kinds().stream().filter(it -> !it.equals(without)).toList()));
         }
         choices.add(call.setting("for"));
         return List.copyOf(choices);
@@ -168,37 +151,33 @@ public record Board(
     public String about() {
         return part().flatMap(Component::kind)
                 .map(this::price)
-                .map(it ->
-                        it.serves().isEmpty()
-                                ? "In this system, a request takes %s. It costs nothing."
-                                        .formatted(it.takes())
-                                : "In this system, a request takes %s. One machine serves %s, for %s a month."
-                                        .formatted(it.takes(), it.serves(), it.price()))
+                .map(it -> it.serves().isEmpty()
+                        ? "In this system, a request takes %s. It costs nothing.".formatted(it.takes())
+                        : "In this system, a request takes %s. One machine serves %s, for %s a month."
+                                .formatted(it.takes(), it.serves(), it.price()))
                 .orElse("");
     }
 
     public List<Price> prices() {
-        return Stream.of(Kind.values()).filter(kind -> kind != Kind.POOL).map(this::price).toList();
+        return Stream.of(Kind.values())
+                .filter(kind -> kind != Kind.POOL)
+                .map(this::price)
+                .toList();
     }
 
     private Price price(Kind kind) {
         Speeds speeds = now.interview().speeds();
         double seconds = speeds.service(kind).mean();
         boolean isFree = kind.dollars() == 0;
-        String hits =
-                speeds.hits(kind) == 0
-                        ? "no hits in this system"
-                        : Amounts.share(speeds.hits(kind)) + " hits";
-        String note =
-                switch (kind) {
-                    case CACHE -> hits + ", or a store if it calls nothing";
-                    case MEMORY ->
-                            "inside a service; " + hits + ", or a full copy if it calls nothing";
-                    case CDN -> hits;
-                    case SOCKETS -> "WebSocket gateway";
-                    case INDEX -> "a query over all shards";
-                    default -> "";
-                };
+        String hits = speeds.hits(kind) == 0 ? "no hits in this system" : Amounts.share(speeds.hits(kind)) + " hits";
+        String note = switch (kind) {
+            case CACHE -> hits + ", or a store if it calls nothing";
+            case MEMORY -> "inside a service; " + hits + ", or a full copy if it calls nothing";
+            case CDN -> hits;
+            case SOCKETS -> "WebSocket gateway";
+            case INDEX -> "a query over all shards";
+            default -> "";
+        };
         return new Price(
                 kind.word(),
                 note,

@@ -43,8 +43,7 @@ public record DesignDebrief(
         List<Compared> words,
         Interviewing over,
         Reference reference) {
-    private static final Set<Topic> OF_THE_DESIGN =
-            EnumSet.of(Topic.PEAK, Topic.FAULTS, Topic.MACHINES, Topic.COST);
+    private static final Set<Topic> OF_THE_DESIGN = EnumSet.of(Topic.PEAK, Topic.FAULTS, Topic.MACHINES, Topic.COST);
 
     public record Compared(String question, String yours, List<String> strong) {}
 
@@ -62,11 +61,8 @@ public record DesignDebrief(
         Interviewing over = held.now();
         Marks marks = Marks.of(over);
         Optional<DeepDive> dive = marks.weakest().flatMap(Flaw::dive);
-        Optional<Outcome> outcome =
-                dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
-        Optional<String> fix =
-                Optional.of(dive.map(DeepDive::id).orElse(""))
-                        .filter(_ -> needsRepair(over, marks));
+        Optional<Outcome> outcome = dive.map(it -> over.measured().get(it.id())).or(over::measuredPeak);
+        Optional<String> fix = Optional.of(dive.map(DeepDive::id).orElse("")).filter(_ -> needsRepair(over, marks));
         return new DesignDebrief(
                 held.address(),
                 shared(over, marks),
@@ -87,44 +83,31 @@ public record DesignDebrief(
                     && over.walkthrough().isPassed();
         }
         return marks.rows().stream()
-                .anyMatch(row -> OF_THE_DESIGN.contains(row.topic()) && row.flaw().isPresent());
+                .anyMatch(
+                        row -> OF_THE_DESIGN.contains(row.topic()) && row.flaw().isPresent());
     }
 
     private static DebriefView shared(Interviewing over, Marks marks) {
         List<Row> rows = new ArrayList<>();
-        marks.rows()
-                .forEach(row ->
-                        rows.add(
-                                new Row(
-                                        row.topic().label(),
-                                        row.points(),
-                                        row.most(),
-                                        row.measured())));
-        String rest =
-                over.spokeGibberish()
-                        ? "Only your estimates count, because the interviewer couldn't follow your answers."
-                        : "Only your estimates count until you have a design that works, the math behind it, and an explanation.";
+        marks.rows().forEach(row -> rows.add(new Row(row.topic().label(), row.points(), row.most(), row.measured())));
+        String rest = over.spokeGibberish()
+                ? "Only your estimates count, because the interviewer couldn't follow your answers."
+                : "Only your estimates count until you have a design that works, the math behind it, and an explanation.";
         List<Link> links = new ArrayList<>();
-        over.interview()
-                .system()
-                .ifPresent(slug -> links.add(new Link("Break a real one", "/systems/" + slug, "")));
-        links.add(
-                new Link(
-                        "Try again with new numbers",
-                        "/" + SystemDesigns.KIND + "/" + over.interview().slug(),
-                        ""));
+        over.interview().system().ifPresent(slug -> links.add(new Link("Break a real one", "/systems/" + slug, "")));
+        links.add(new Link(
+                "Try again with new numbers",
+                "/" + SystemDesigns.KIND + "/" + over.interview().slug(),
+                ""));
         return new DebriefView(
                 subject(over),
                 marks.headline(),
                 marks.weakest()
-                        .map(flaw ->
-                                new DebriefView.Weakest(
-                                        Words.clock(Duration.between(over.began(), flaw.at())),
-                                        flaw.measured(),
-                                        flaw.advice())),
-                over.isRepair()
-                        ? "A repair isn't graded"
-                        : DebriefView.result(marks.points(), marks.vote()),
+                        .map(flaw -> new DebriefView.Weakest(
+                                Words.clock(Duration.between(over.began(), flaw.at())),
+                                flaw.measured(),
+                                flaw.advice())),
+                over.isRepair() ? "A repair isn't graded" : DebriefView.result(marks.points(), marks.vote()),
                 marks.works() || over.isRepair() ? marks.withheld() : rest,
                 DebriefView.guess(Grade.of(over.written("guess"))),
                 rows,
@@ -144,18 +127,10 @@ public record DesignDebrief(
         words.add(new Compared("Tables and keys", over.written("data"), interview.data()));
         for (DeepDive dive : interview.deepDives(over.level())) {
             if (dive.event().isEmpty()) {
-                words.add(
-                        new Compared(
-                                over.scale().fill(dive.ask()),
-                                over.answer(dive),
-                                List.of(dive.strong())));
+                words.add(new Compared(over.scale().fill(dive.ask()), over.answer(dive), List.of(dive.strong())));
             }
         }
-        words.add(
-                new Compared(
-                        "What did you give up?",
-                        over.written("trade-offs"),
-                        interview.tradeOffs()));
+        words.add(new Compared("What did you give up?", over.written("trade-offs"), interview.tradeOffs()));
         words.removeIf(each -> each.strong().isEmpty());
         return words;
     }

@@ -16,8 +16,7 @@ final class Edits {
     private static final int NAME_MAX = 40;
 
     /// What a form can change about a component. An interview only uses the first two.
-    private static final List<String> SETTINGS =
-            List.of("machines", "servers", "service", "queue", "hits");
+    private static final List<String> SETTINGS = List.of("machines", "servers", "service", "queue", "hits");
 
     /// @param at the component to select afterward; may be empty
     record Edited(String text, String at) {}
@@ -35,12 +34,9 @@ final class Edits {
 
     /// @throws IllegalArgumentException with a sentence if the text can't be edited
     static Edited add(Context context, String text, boolean isSketch) {
-        Part part =
-                Identified.of(Part.class, Forms.text(context, "part", NAME_MAX))
-                        .orElseThrow(() ->
-                                new Refusal(422, "No such part", "Choose a part from the list."));
-        Optional<String> caller =
-                Optional.of(text(context, "caller")).filter(Shapes.names(text)::contains);
+        Part part = Identified.of(Part.class, Forms.text(context, "part", NAME_MAX))
+                .orElseThrow(() -> new Refusal(422, "No such part", "Choose a part from the list."));
+        Optional<String> caller = Optional.of(text(context, "caller")).filter(Shapes.names(text)::contains);
         DrawnText.Added added = DrawnText.add(text, part, caller, text(context, "for"), isSketch);
         return new Edited(added.text(), added.name());
     }

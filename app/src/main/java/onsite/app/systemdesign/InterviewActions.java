@@ -64,14 +64,8 @@ final class InterviewActions {
         add(config, path + "/estimate", this::estimate);
         add(config, path + "/draw", (context, held) -> draw(held, text(context, "text")));
         add(config, path + "/note", this::note);
-        add(
-                config,
-                path + "/part",
-                (context, held) -> edit(held, old -> Edits.add(context, old, true)));
-        add(
-                config,
-                path + "/edit",
-                (context, held) -> edit(held, old -> Edits.change(context, old)));
+        add(config, path + "/part", (context, held) -> edit(held, old -> Edits.add(context, old, true)));
+        add(config, path + "/edit", (context, held) -> edit(held, old -> Edits.change(context, old)));
         add(config, path + "/undo", (_, held) -> undo(held));
         add(config, path + "/go", this::go);
         add(config, path + "/choose", this::choose);
@@ -83,13 +77,11 @@ final class InterviewActions {
     }
 
     private void add(RoutesConfig config, String path, Action action) {
-        config.post(
-                path,
-                context -> {
-                    Held held = routes.held(house.visit(context), context);
-                    String rest = held.now().isOver() ? "" : action.act(context, held);
-                    context.redirect(held.address() + rest, HttpStatus.SEE_OTHER);
-                });
+        config.post(path, context -> {
+            Held held = routes.held(house.visit(context), context);
+            String rest = held.now().isOver() ? "" : action.act(context, held);
+            context.redirect(held.address() + rest, HttpStatus.SEE_OTHER);
+        });
     }
 
     private String say(Context context, Held held) {
@@ -120,10 +112,7 @@ final class InterviewActions {
     }
 
     private String note(Context context, Held held) {
-        routes.add(
-                held,
-                Act.Kind.NOTE,
-                Map.of("api", text(context, "api"), "data", text(context, "data")));
+        routes.add(held, Act.Kind.NOTE, Map.of("api", text(context, "api"), "data", text(context, "data")));
         return "";
     }
 
@@ -135,22 +124,17 @@ final class InterviewActions {
             throw new Refusal(422, "Not changed", String.valueOf(e.getMessage()));
         }
         draw(held, edited.text());
-        return edited.at().isEmpty()
-                ? ""
-                : "?at=" + URLEncoder.encode(edited.at(), StandardCharsets.UTF_8);
+        return edited.at().isEmpty() ? "" : "?at=" + URLEncoder.encode(edited.at(), StandardCharsets.UTF_8);
     }
 
     /// Restores the drawing before the last change. Doing it twice restores the change.
     private String undo(Held held) {
-        List<String> drawings =
-                held.talk().said().stream()
-                        .filter(said -> Act.Kind.DRAW.id().equals(said.fields().get(Act.KIND)))
-                        .map(said -> said.fields().getOrDefault("text", ""))
-                        .toList();
+        List<String> drawings = held.talk().said().stream()
+                .filter(said -> Act.Kind.DRAW.id().equals(said.fields().get(Act.KIND)))
+                .map(said -> said.fields().getOrDefault("text", ""))
+                .toList();
         String first = held.talk().said().getFirst().fields().getOrDefault("drawing", "");
-        return drawings.isEmpty()
-                ? ""
-                : draw(held, drawings.size() == 1 ? first : drawings.get(drawings.size() - 2));
+        return drawings.isEmpty() ? "" : draw(held, drawings.size() == 1 ? first : drawings.get(drawings.size() - 2));
     }
 
     /// A second click, or one in a tab that's behind, changes nothing.
@@ -178,25 +162,21 @@ final class InterviewActions {
 
     /// A design that can't run stays on the board, which shows why.
     private String go(Context context, Held held) {
-        Step step =
-                Identified.of(Step.class, Forms.text(context, "step", 20))
-                        .orElseThrow(() -> new Refusal(422, "No such step", "Choose a step."));
-        Optional<Held> ready =
-                step == Step.DEEP_DIVE && held.now().step() == Step.DESIGN
-                        ? run(held, Optional.empty(), Map.of())
-                        : Optional.of(held);
+        Step step = Identified.of(Step.class, Forms.text(context, "step", 20))
+                .orElseThrow(() -> new Refusal(422, "No such step", "Choose a step."));
+        Optional<Held> ready = step == Step.DEEP_DIVE && held.now().step() == Step.DESIGN
+                ? run(held, Optional.empty(), Map.of())
+                : Optional.of(held);
         ready.ifPresent(now -> routes.add(now, Act.Kind.GO, Map.of("step", step.id())));
         return "";
     }
 
     /// Runs the deep dive's event on the candidate's design, and writes down what they predicted.
     private String run(Context context, Held held) {
-        DeepDive dive =
-                held.now()
-                        .current()
-                        .filter(each -> each.event().isPresent())
-                        .orElseThrow(() ->
-                                new Refusal(422, "Nothing to run", "This question has no run."));
+        DeepDive dive = held.now()
+                .current()
+                .filter(each -> each.event().isPresent())
+                .orElseThrow(() -> new Refusal(422, "Nothing to run", "This question has no run."));
         var fields = new HashMap<String, String>();
         for (DeepDive.Prediction each : dive.predict()) {
             fields.put(each.measure().id(), text(context, each.measure().id()).strip());
@@ -243,20 +223,17 @@ final class InterviewActions {
                 .leave(
                         over.round(),
                         held.address(),
-                        new RoundItem.Result(
-                                marks.points(), marks.vote(), String.join(" ", marks.headline())));
+                        new RoundItem.Result(marks.points(), marks.vote(), String.join(" ", marks.headline())));
         if (marks.vote().isPresent()) {
-            long minutes =
-                    Math.clamp(over.used(house.now()).toMinutes(), 1, OwnExercise.MINUTES_MAX);
+            long minutes = Math.clamp(over.used(house.now()).toMinutes(), 1, OwnExercise.MINUTES_MAX);
             held.visit()
                     .journal()
                     .done()
-                    .add(
-                            Done.rated(
-                                    new ExerciseId(SystemDesigns.KIND, over.interview().slug()),
-                                    rating(marks),
-                                    Duration.ofMinutes(minutes),
-                                    house.now()));
+                    .add(Done.rated(
+                            new ExerciseId(SystemDesigns.KIND, over.interview().slug()),
+                            rating(marks),
+                            Duration.ofMinutes(minutes),
+                            house.now()));
         }
         return "";
     }
@@ -271,11 +248,8 @@ final class InterviewActions {
 
     private void guess(Context context) {
         Held held = routes.held(house.visit(context), context);
-        Grade guess =
-                Grade.of(text(context, "guess"))
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        422, "No such grade", "Choose one of the four grades."));
+        Grade guess = Grade.of(text(context, "guess"))
+                .orElseThrow(() -> new Refusal(422, "No such grade", "Choose one of the four grades."));
         if (held.now().isOver() && held.now().written("guess").isEmpty()) {
             routes.reveal(routes.add(held, Act.Kind.GUESS, Map.of("guess", guess.id())));
         }
@@ -290,14 +264,10 @@ final class InterviewActions {
                 held.visit(),
                 context,
                 over.interview(),
-                _ ->
-                        Map.of(
-                                "level", over.level().id(),
-                                "numbers", ScaleDraw.text(over.scale()),
-                                "drawing",
-                                        over.drawing().isBlank()
-                                                ? "components: {}\n"
-                                                : over.drawing(),
-                                "dive", text(context, "dive")));
+                _ -> Map.of(
+                        "level", over.level().id(),
+                        "numbers", ScaleDraw.text(over.scale()),
+                        "drawing", over.drawing().isBlank() ? "components: {}\n" : over.drawing(),
+                        "dive", text(context, "dive")));
     }
 }

@@ -63,12 +63,12 @@ final class InterviewRoutes implements Routes {
     /// Somebody's interview as it was stored, and as it stands.
     record Held(Visit visit, TalkLog.Talk talk, Interviewing now) {
         String address() {
-            return "/" + SystemDesigns.KIND + "/" + now.interview().slug() + "/" + talk.id().text();
+            return "/" + SystemDesigns.KIND + "/" + now.interview().slug() + "/"
+                    + talk.id().text();
         }
     }
 
-    InterviewRoutes(
-            House house, Supplier<SortedMap<Slug, DesignInterview>> interviews, Turns simulations) {
+    InterviewRoutes(House house, Supplier<SortedMap<Slug, DesignInterview>> interviews, Turns simulations) {
         this.house = house;
         this.interviews = interviews;
         actions = new InterviewActions(house, this, simulations);
@@ -87,29 +87,27 @@ final class InterviewRoutes implements Routes {
     }
 
     private DesignInterview interview(Visit visit, Context context) {
-        return Optional.ofNullable(interviews.get().get(exercise(visit, context).id().slug()))
+        return Optional.ofNullable(
+                        interviews.get().get(exercise(visit, context).id().slug()))
                 .orElseThrow();
     }
 
     /// The newest first.
     private static Stream<Held> past(Visit visit, DesignInterview interview) {
-        return log(visit).latest(PAST).stream()
-                .flatMap(talk -> restored(visit, talk, interview).stream());
+        return log(visit).latest(PAST).stream().flatMap(talk -> restored(visit, talk, interview).stream());
     }
 
     private void start(Context context) {
         Visit visit = house.visit(context);
         DesignInterview interview = interview(visit, context);
-        List<StartView.Past> past =
-                past(visit, interview)
-                        .map(held ->
-                                new StartView.Past(
-                                        held.address(),
-                                        held.now().level(),
-                                        !held.now().isOver(),
-                                        score(held.now()),
-                                        Moment.of(held.talk().at(), house.now(), house.zone())))
-                        .toList();
+        List<StartView.Past> past = past(visit, interview)
+                .map(held -> new StartView.Past(
+                        held.address(),
+                        held.now().level(),
+                        !held.now().isOver(),
+                        score(held.now()),
+                        Moment.of(held.talk().at(), house.now(), house.zone())))
+                .toList();
         Level level = past.isEmpty() ? Level.SENIOR : past.getFirst().level();
         house.show(
                 context,
@@ -124,66 +122,54 @@ final class InterviewRoutes implements Routes {
             return "Ended";
         }
         String points = over.written(POINTS);
-        return over.isRepair()
-                ? "A repair"
-                : points.matches("0?") ? "The debrief" : points + " of " + Score.MOST;
+        return over.isRepair() ? "A repair" : points.matches("0?") ? "The debrief" : points + " of " + Score.MOST;
     }
 
     /// A mock round sends its `round` and `level` in the query.
     private void begin(Context context) {
         Visit visit = house.visit(context);
         DesignInterview interview = interview(visit, context);
-        Level level =
-                Optional.ofNullable(context.formParam("level"))
-                        .or(() -> Optional.ofNullable(context.queryParam("level")))
-                        .flatMap(Level::of)
-                        .orElse(Level.SENIOR);
-        Optional<Scale> last =
-                past(visit, interview)
-                        .map(Held::now)
-                        .filter(it -> !it.isRepair())
-                        .findFirst()
-                        .map(Interviewing::scale);
+        Level level = Optional.ofNullable(context.formParam("level"))
+                .or(() -> Optional.ofNullable(context.queryParam("level")))
+                .flatMap(Level::of)
+                .orElse(Level.SENIOR);
+        Optional<Scale> last = past(visit, interview)
+                .map(Held::now)
+                .filter(it -> !it.isRepair())
+                .findFirst()
+                .map(Interviewing::scale);
         long seed = house.random().nextLong();
         String numbers = ScaleDraw.text(ScaleDraw.draw(interview, level, last, seed));
         String sender = Optional.ofNullable(context.queryParam("round")).orElse("");
-        var item =
-                new RoundPlan.Item(
-                        RoundType.DESIGN,
-                        new ExerciseId(SystemDesigns.KIND, interview.slug()),
-                        interview.minutes());
+        var item = new RoundPlan.Item(
+                RoundType.DESIGN, new ExerciseId(SystemDesigns.KIND, interview.slug()), interview.minutes());
         open(
                 visit,
                 context,
                 interview,
-                address ->
-                        Map.of(
-                                "level",
-                                level.id(),
-                                "seed",
-                                String.valueOf(seed),
-                                "numbers",
-                                numbers,
-                                "groundwork",
-                                "yes",
-                                "walkthrough",
-                                String.join(
-                                        " ",
-                                        interview.walkthrough().stream()
-                                                .map(Walkthrough.Question::id)
-                                                .toList()),
-                                "round",
-                                rooms(visit).enter(sender, item, address).text()));
+                address -> Map.of(
+                        "level",
+                        level.id(),
+                        "seed",
+                        String.valueOf(seed),
+                        "numbers",
+                        numbers,
+                        "groundwork",
+                        "yes",
+                        "walkthrough",
+                        String.join(
+                                " ",
+                                interview.walkthrough().stream()
+                                        .map(Walkthrough.Question::id)
+                                        .toList()),
+                        "round",
+                        rooms(visit).enter(sender, item, address).text()));
     }
 
     /// Begins an interview and goes there.
     ///
     /// @param fields of [Act.Kind#BEGIN], for the interview's address
-    void open(
-            Visit visit,
-            Context context,
-            DesignInterview interview,
-            Function<String, Map<String, String>> fields) {
+    void open(Visit visit, Context context, DesignInterview interview, Function<String, Map<String, String>> fields) {
         SubmissionId id = SubmissionId.next(house.now(), house.random());
         String address = "/" + SystemDesigns.KIND + "/" + interview.slug() + "/" + id.text();
         var all = new HashMap<>(fields.apply(address));
@@ -214,25 +200,18 @@ final class InterviewRoutes implements Routes {
         String title = now.interview().title();
         if (!now.isOver()) {
             String at = Optional.ofNullable(context.queryParam("at")).orElse("");
-            RoomView room =
-                    Rooms.view(held, house, at, rooms(visit).hasAnotherQuestion(now.round()));
+            RoomView room = Rooms.view(held, house, at, rooms(visit).hasAnotherQuestion(now.round()));
             Guard.allowRecording(context);
             house.show(context, "systemdesign/room", title, Chrome.Section.PRACTICE, room);
         } else if (awaitsGuess(now)) {
-            GuessView guess =
-                    GuessView.hiring(DesignDebrief.subject(now), held.address() + "/guess");
+            GuessView guess = GuessView.hiring(DesignDebrief.subject(now), held.address() + "/guess");
             house.show(context, "rounds/guess", "Debrief: " + title, Chrome.Section.MOCK, guess);
         } else {
             // An interview that ended without a measurement gets one when it's first opened.
             Held over = now.written(POINTS).isEmpty() ? actions.measured(held) : held;
             reveal(over); // in case the guess never reached the round
             DesignDebrief debrief = DesignDebrief.of(over, rooms(visit).onward(now.round()));
-            house.show(
-                    context,
-                    "systemdesign/debrief",
-                    "Debrief: " + title,
-                    Chrome.Section.MOCK,
-                    debrief);
+            house.show(context, "systemdesign/debrief", "Debrief: " + title, Chrome.Section.MOCK, debrief);
         }
     }
 
@@ -242,16 +221,14 @@ final class InterviewRoutes implements Routes {
         return SubmissionId.of(context.pathParam("id"))
                 .flatMap(log(visit)::find)
                 .flatMap(talk -> restored(visit, talk, interview))
-                .orElseThrow(() ->
-                        new Refusal(404, "No such interview", "This interview doesn't exist."));
+                .orElseThrow(() -> new Refusal(404, "No such interview", "This interview doesn't exist."));
     }
 
     /// Adds what the candidate did.
     Held add(Held held, Act.Kind kind, Map<String, String> fields) {
         var all = new HashMap<>(fields);
         all.put(Act.KIND, kind.id());
-        log(held.visit())
-                .say(held.talk().id(), held.talk().said().size(), new Said(all, house.now()));
+        log(held.visit()).say(held.talk().id(), held.talk().said().size(), new Said(all, house.now()));
         return log(held.visit())
                 .find(held.talk().id())
                 .flatMap(talk -> restored(held.visit(), talk, held.now().interview()))
@@ -259,23 +236,18 @@ final class InterviewRoutes implements Routes {
     }
 
     /// Empty if the row is damaged, or about another system.
-    private static Optional<Held> restored(
-            Visit visit, TalkLog.Talk talk, DesignInterview interview) {
-        List<Act> acts =
-                talk.said().stream()
-                        .flatMap(said ->
-                                Identified.of(
-                                        Act.Kind.class, said.fields().getOrDefault(Act.KIND, ""))
-                                        .map(kind -> new Act(kind, said.fields(), said.at()))
-                                        .stream())
-                        .toList();
-        return acts.isEmpty() || !acts.getFirst().get("design").equals(interview.slug().text())
+    private static Optional<Held> restored(Visit visit, TalkLog.Talk talk, DesignInterview interview) {
+        List<Act> acts = talk.said().stream()
+                .flatMap(said -> Identified.of(Act.Kind.class, said.fields().getOrDefault(Act.KIND, ""))
+                        .map(kind -> new Act(kind, said.fields(), said.at()))
+                        .stream())
+                .toList();
+        return acts.isEmpty()
+                        || !acts.getFirst()
+                                .get("design")
+                                .equals(interview.slug().text())
                 ? Optional.empty()
-                : Optional.of(
-                        new Held(
-                                visit,
-                                talk,
-                                new Interviewing(interview, acts, InterviewRoutes::outcome)));
+                : Optional.of(new Held(visit, talk, new Interviewing(interview, acts, InterviewRoutes::outcome)));
     }
 
     private static Outcome outcome(String json) {

@@ -25,13 +25,10 @@ record ModelTurns(House house, Held held) {
     /// The model replies to whatever the candidate just said, unless a fact answers it.
     Optional<Remarks.Awaited> awaited() {
         Map<String, String> last = held.talk().said().getLast().fields();
-        boolean due =
-                Act.Kind.SAY.id().equals(last.get(Act.KIND))
-                        && last.getOrDefault("facts", "").isEmpty()
-                        && held.now().lines().getLast().choices().isEmpty();
-        return due
-                ? remarks().awaited(held.now().lines().size(), held.address() + "/remark", "")
-                : Optional.empty();
+        boolean due = Act.Kind.SAY.id().equals(last.get(Act.KIND))
+                && last.getOrDefault("facts", "").isEmpty()
+                && held.now().lines().getLast().choices().isEmpty();
+        return due ? remarks().awaited(held.now().lines().size(), held.address() + "/remark", "") : Optional.empty();
     }
 
     /// Waits for the model, if it owes a remark.
@@ -57,16 +54,11 @@ record ModelTurns(House house, Held held) {
                     .filter(remark -> remark.turn() == turn)
                     .forEach(remark -> transcript.add(Brief.line(false, remark.text())));
         }
-        String facts =
-                now.confirmed().stream()
-                        .map(fact -> "\n" + now.scale().fill(fact.confirmed()))
-                        .collect(
-                                Collectors.joining(
-                                        "",
-                                        "The system to design: " + now.interview().problem(),
-                                        ""));
-        String drawing =
-                now.drawing().isBlank() ? "" : "\n\nThe candidate's design:\n" + now.drawing();
+        String facts = now.confirmed().stream()
+                .map(fact -> "\n" + now.scale().fill(fact.confirmed()))
+                .collect(Collectors.joining(
+                        "", "The system to design: " + now.interview().problem(), ""));
+        String drawing = now.drawing().isBlank() ? "" : "\n\nThe candidate's design:\n" + now.drawing();
         return new Brief(Brief.Task.PROBE, facts + drawing, transcript);
     }
 }

@@ -8,18 +8,11 @@ import onsite.app.drawing.Canvas;
 /// @param tone `good`, `bad`, or empty if there was nothing to survive
 /// @param headline such as `Objective missed`
 /// @param summary in a sentence
-public record ResultView(
-        String tone,
-        String headline,
-        String summary,
-        RunChart chart,
-        Canvas canvas,
-        List<Row> rows) {
+public record ResultView(String tone, String headline, String summary, RunChart chart, Canvas canvas, List<Row> rows) {
 
     /// @param predicted empty if nobody predicted it
     /// @param objective empty if there is none
-    public record Row(
-            String name, String predicted, String measured, String objective, boolean missed) {}
+    public record Row(String name, String predicted, String measured, String objective, boolean missed) {}
 
     public ResultView {
         rows = List.copyOf(rows);

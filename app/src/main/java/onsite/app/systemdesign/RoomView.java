@@ -35,13 +35,7 @@ public record RoomView(
     ///
     /// @param text what the candidate typed
     /// @param result of the last line; empty if there is none
-    public record Sum(
-            String id,
-            String label,
-            boolean counts,
-            String text,
-            List<Calculation> steps,
-            String result) {}
+    public record Sum(String id, String label, boolean counts, String text, List<Calculation> steps, String result) {}
 
     /// @param answered whether the candidate has answered a question that has no run
     /// @param result of the latest run; empty before the first
@@ -58,7 +52,9 @@ public record RoomView(
     public List<Interviewing.Line> earlier() {
         List<Interviewing.Line> lines = now.lines();
         return now.step() == Step.DESIGN
-                ? lines.stream().takeWhile(it -> it.at().isBefore(lines.getLast().at())).toList()
+                ? lines.stream()
+                        .takeWhile(it -> it.at().isBefore(lines.getLast().at()))
+                        .toList()
                 : List.of();
     }
 }

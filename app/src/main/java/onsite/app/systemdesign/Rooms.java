@@ -43,16 +43,17 @@ final class Rooms {
                 now,
                 stages(now, house),
                 now.used(house.now()).toSeconds(),
-                now.confirmed().stream().map(fact -> now.scale().fill(fact.confirmed())).toList(),
+                now.confirmed().stream()
+                        .map(fact -> now.scale().fill(fact.confirmed()))
+                        .toList(),
                 sums(now),
                 Board.of(now, at),
                 now.current()
-                        .map(dive ->
-                                new RoomView.Dive(
-                                        dive,
-                                        now.scale().fill(now.fitted(dive).ask()),
-                                        now.isAnswered(dive),
-                                        now.last(dive).map(run -> result(dive, run, now)))),
+                        .map(dive -> new RoomView.Dive(
+                                dive,
+                                now.scale().fill(now.fitted(dive).ask()),
+                                now.isAnswered(dive),
+                                now.last(dive).map(run -> result(dive, run, now)))),
                 more,
                 model.said(),
                 model.awaited());
@@ -60,19 +61,18 @@ final class Rooms {
 
     /// The usual time for each step, as far as the frame of the round has it.
     private static List<RoomView.Stage> stages(Interviewing now, House house) {
-        Iterator<Frame.Stage> frame =
-                Optional.ofNullable(house.interview().frames().get(RoundType.DESIGN))
-                        .map(Frame::stages)
-                        .orElse(List.of())
-                        .iterator();
+        Iterator<Frame.Stage> frame = Optional.ofNullable(
+                        house.interview().frames().get(RoundType.DESIGN))
+                .map(Frame::stages)
+                .orElse(List.of())
+                .iterator();
         List<RoomView.Stage> stages = new ArrayList<>();
         for (Step step : Step.values()) {
-            stages.add(
-                    new RoomView.Stage(
-                            step,
-                            frame.hasNext() ? frame.next().minutes().least() : STEP_MINUTES,
-                            step == now.step(),
-                            step.compareTo(now.step()) < 0));
+            stages.add(new RoomView.Stage(
+                    step,
+                    frame.hasNext() ? frame.next().minutes().least() : STEP_MINUTES,
+                    step == now.step(),
+                    step.compareTo(now.step()) < 0));
         }
         return stages;
     }
@@ -86,14 +86,13 @@ final class Rooms {
             Optional<Quantity> result =
                     steps.isEmpty() ? Optional.empty() : steps.getLast().result();
             result.ifPresent(it -> names.put(estimate.id(), estimate.inUnit(it)));
-            sums.add(
-                    new RoomView.Sum(
-                            estimate.id(),
-                            estimate.label(),
-                            now.interview().counts(estimate),
-                            text,
-                            steps,
-                            result.map(estimate::words).orElse("")));
+            sums.add(new RoomView.Sum(
+                    estimate.id(),
+                    estimate.label(),
+                    now.interview().counts(estimate),
+                    text,
+                    steps,
+                    result.map(estimate::words).orElse("")));
         }
         return sums;
     }
@@ -102,21 +101,18 @@ final class Rooms {
         Outcome outcome = run.outcome();
         boolean failed = now.failed(run);
         String clause = Measured.clause(dive, outcome, now.interview().objectives(), now.scale());
-        String summary =
-                dive.isGrowth()
-                        ? now.drawn((_, _) -> {})
-                                        .flatMap(it -> it.limit(outcome))
-                                        .map(it -> it + " ")
-                                        .orElse("")
-                                + dive.strong()
-                        : run.unmet().isEmpty() ? Measured.sentence(clause) : run.unmet();
+        String summary = dive.isGrowth()
+                ? now.drawn((_, _) -> {})
+                                .flatMap(it -> it.limit(outcome))
+                                .map(it -> it + " ")
+                                .orElse("")
+                        + dive.strong()
+                : run.unmet().isEmpty() ? Measured.sentence(clause) : run.unmet();
         return new ResultView(
                 dive.isGrowth() ? "" : failed ? "bad" : "good",
                 dive.isGrowth()
                         ? Measured.label(outcome.bottleneck()) + " maxes out first"
-                        : !run.unmet().isEmpty()
-                                ? "Something is missing"
-                                : failed ? "Objective missed" : "It held",
+                        : !run.unmet().isEmpty() ? "Something is missing" : failed ? "Objective missed" : "It held",
                 summary,
                 RunChart.of(outcome),
                 Canvas.of(now.drawing(), "", outcome.busy()),
@@ -129,29 +125,23 @@ final class Rooms {
     private static Optional<ResultView.Row> row(
             DeepDive.Measure measure, DeepDive dive, DiveRun run, Interviewing now) {
         Goals goals = now.interview().objectives();
-        Optional<DeepDive.Prediction> prediction =
-                dive.predict().stream().filter(each -> each.measure() == measure).findFirst();
+        Optional<DeepDive.Prediction> prediction = dive.predict().stream()
+                .filter(each -> each.measure() == measure)
+                .findFirst();
         // A part that hangs leaves no delay to measure.
-        Optional<Goal.Measure> goal =
-                Identified.of(Goal.Measure.class, measure.id())
-                        .filter(each -> !dive.isGrowth() && goals.of(each).isPresent())
-                        .filter(each ->
-                                each != Goal.Measure.FRESHNESS || run.outcome().freshness() > 0);
+        Optional<Goal.Measure> goal = Identified.of(Goal.Measure.class, measure.id())
+                .filter(each -> !dive.isGrowth() && goals.of(each).isPresent())
+                .filter(each -> each != Goal.Measure.FRESHNESS || run.outcome().freshness() > 0);
         return Optional.ofNullable(Measured.words(run.outcome()).get(measure.id()))
                 .filter(_ -> prediction.isPresent() || goal.isPresent())
-                .map(measured ->
-                        new ResultView.Row(
-                                measure.label(),
-                                prediction.map(each -> Predictions.typed(each, run)).orElse(""),
-                                measured,
-                                goal.flatMap(goals::of)
-                                        .map(each ->
-                                                "Under "
-                                                        + each.under()
-                                                                .replaceFirst(
-                                                                        "(?<=\\d)(?=m?s$)", " "))
-                                        .orElse(""),
-                                goal.filter(each -> !run.outcome().meets(goals, each, now.scale()))
-                                        .isPresent()));
+                .map(measured -> new ResultView.Row(
+                        measure.label(),
+                        prediction.map(each -> Predictions.typed(each, run)).orElse(""),
+                        measured,
+                        goal.flatMap(goals::of)
+                                .map(each -> "Under " + each.under().replaceFirst("(?<=\\d)(?=m?s$)", " "))
+                                .orElse(""),
+                        goal.filter(each -> !run.outcome().meets(goals, each, now.scale()))
+                                .isPresent()));
     }
 }

@@ -56,30 +56,24 @@ final class RunCause {
     }
 
     private static String failures(Run run, Miss miss, Bottleneck bottleneck) {
-        Map.Entry<String, Visits> late =
-                miss.phase().components().entrySet().stream()
-                        .max(Comparator.comparingDouble(each -> each.getValue().timedOut()))
-                        .orElseThrow();
+        Map.Entry<String, Visits> late = miss.phase().components().entrySet().stream()
+                .max(Comparator.comparingDouble(each -> each.getValue().timedOut()))
+                .orElseThrow();
         Visits visits = late.getValue();
         if (visits.timedOut() > bottleneck.visits().refused()) {
             return "%s of the calls to %s took longer than their timeout. %s"
                     .formatted(
-                            share(
-                                    visits.timedOut()
-                                            / Math.max(visits.timedOut(), visits.arrivalRate())),
+                            share(visits.timedOut() / Math.max(visits.timedOut(), visits.arrivalRate())),
                             late.getKey(),
                             slowest(Slowest.of(run.architecture(), miss)));
         }
-        return bottleneck.visits().refused() > 0
-                ? refused(bottleneck)
-                : busiest(bottleneck.group());
+        return bottleneck.visits().refused() > 0 ? refused(bottleneck) : busiest(bottleneck.group());
     }
 
     private static String refused(Bottleneck bottleneck) {
         Visits visits = bottleneck.visits();
-        boolean isQueue =
-                bottleneck.component().errors() == 0
-                        && Double.isInfinite(bottleneck.component().shed());
+        boolean isQueue = bottleneck.component().errors() == 0
+                && Double.isInfinite(bottleneck.component().shed());
         return "At %s, %s of %s failed%s."
                 .formatted(
                         bottleneck.component().name(),
@@ -94,8 +88,7 @@ final class RunCause {
                 .formatted(
                         part.component(),
                         calls > 1
-                                ? "%,d calls in a row, at %s each"
-                                        .formatted(calls, time(part.seconds()))
+                                ? "%,d calls in a row, at %s each".formatted(calls, time(part.seconds()))
                                 : time(part.seconds()) + " a call",
                         part.waiting() > part.working() ? ", mostly waiting for a server" : "");
     }
@@ -112,9 +105,7 @@ final class RunCause {
                 Locale.ROOT,
                 "%s %s %s busy, and would max out at %.1f times the load.",
                 room.component(),
-                room.group().names().size() == 1
-                        ? "fills up first: it's"
-                        : "fill up first: together, they're",
+                room.group().names().size() == 1 ? "fills up first: it's" : "fill up first: together, they're",
                 share(room.group().busy()),
                 room.factor());
     }

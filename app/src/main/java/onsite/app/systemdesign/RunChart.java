@@ -9,12 +9,7 @@ import onsite.design.Quantity;
 ///
 /// @param event where the event happened; empty on a normal evening
 public record RunChart(
-        int width,
-        int height,
-        String served,
-        String event,
-        List<Plot.Tick> ticks,
-        List<Plot.Tick> times) {
+        int width, int height, String served, String event, List<Plot.Tick> ticks, List<Plot.Tick> times) {
     private static final int WIDTH = 320;
     private static final int HEIGHT = 220;
     private static final int LEFT = 64;
@@ -23,10 +18,9 @@ public record RunChart(
 
     static RunChart of(Outcome outcome) {
         double total = outcome.seconds().stream().mapToDouble(each -> each).sum();
-        double most =
-                Math.max(
-                        outcome.load(),
-                        outcome.served().stream().mapToDouble(each -> each).max().orElse(1));
+        double most = Math.max(
+                outcome.load(),
+                outcome.served().stream().mapToDouble(each -> each).max().orElse(1));
         double zero = HEIGHT - BOTTOM;
         double high = (zero - TOP) / (1.1 * most);
         double wide = (WIDTH - LEFT) / total;

@@ -45,20 +45,17 @@ final class RunFindings {
         List<String> sentences = new ArrayList<>();
         List<Report> phases = run.phases();
         if (run.stopped()) {
-            sentences.add(
-                    "The run stopped %s, because too many requests were waiting."
-                            .formatted(end(run)));
+            sentences.add("The run stopped %s, because too many requests were waiting.".formatted(end(run)));
         }
         run.misses().stream()
                 .filter(miss -> !repeatsFailures(miss))
                 .limit(MISSES_SHOWN)
                 .forEach(miss -> sentences.add(sentence(miss, phases.size() > 1)));
         if (!run.isWithinBudget()) {
-            sentences.add(
-                    "It costs %s a month, and the budget is %s."
-                            .formatted(
-                                    dollars(run.architecture().cost().orElse(0.0)),
-                                    dollars(run.architecture().budget().orElse(0.0))));
+            sentences.add("It costs %s a month, and the budget is %s."
+                    .formatted(
+                            dollars(run.architecture().cost().orElse(0.0)),
+                            dollars(run.architecture().budget().orElse(0.0))));
         }
         sentences.add(RunCause.of(run, bottleneck));
         return sentences;
@@ -83,23 +80,18 @@ final class RunFindings {
     private static String sentence(Miss miss, boolean changes) {
         String who = miss.request().name();
         String name = who.endsWith("s") ? who : who + " requests";
-        String what =
-                switch (miss.measure()) {
-                    case ERRORS -> "%s of %s failed".formatted(share(miss.measured()), name);
-                    case LATENCY ->
-                            "the p%s of %s was %s instead of %s"
-                                    .formatted(
-                                            number(miss.percentile()),
-                                            name,
-                                            time(miss.measured()),
-                                            time(miss.limit()));
-                    case DONE ->
-                            "it took %s instead of %s until 99%% of %s had finished all their work"
-                                    .formatted(time(miss.measured()), time(miss.limit()), name);
-                    case BACKLOG ->
-                            "%s %s arrived per second, but only %s finished"
-                                    .formatted(digits(miss.limit()), name, digits(miss.measured()));
-                };
+        String what = switch (miss.measure()) {
+            case ERRORS -> "%s of %s failed".formatted(share(miss.measured()), name);
+            case LATENCY ->
+                "the p%s of %s was %s instead of %s"
+                        .formatted(number(miss.percentile()), name, time(miss.measured()), time(miss.limit()));
+            case DONE ->
+                "it took %s instead of %s until 99%% of %s had finished all their work"
+                        .formatted(time(miss.measured()), time(miss.limit()), name);
+            case BACKLOG ->
+                "%s %s arrived per second, but only %s finished"
+                        .formatted(digits(miss.limit()), name, digits(miss.measured()));
+        };
         return !changes
                 ? what.substring(0, 1).toUpperCase(Locale.ROOT) + what.substring(1) + "."
                 : during(miss.phase()) + ", " + what + ".";
@@ -113,37 +105,32 @@ final class RunFindings {
 
     /// Without a decimal point if there's nothing behind it.
     static String number(double percentile) {
-        return percentile == Math.rint(percentile)
-                ? String.valueOf((int) percentile)
-                : String.valueOf(percentile);
+        return percentile == Math.rint(percentile) ? String.valueOf((int) percentile) : String.valueOf(percentile);
     }
 
     /// What would help: a heading, then each change, indented, and then what it costs.
     static List<String> advice(Architecture old, Optional<Remedy> found) {
         if (found.isEmpty()) {
-            return List.of(
-                    "We found no change to servers, retries, timeouts or queues that meets the objective"
-                            + (old.budget().isPresent() ? " within the budget" : "")
-                            + ". Try changing which parts are called, and how.");
+            return List.of("We found no change to servers, retries, timeouts or queues that meets the objective"
+                    + (old.budget().isPresent() ? " within the budget" : "")
+                    + ". Try changing which parts are called, and how.");
         }
         Remedy remedy = found.get();
         List<String> lines = new ArrayList<>(List.of("A change that helps:"));
         remedy.changes().forEach(change -> lines.add("  " + change));
-        List<String> machines =
-                remedy.resized(old).stream()
-                        .filter(part -> part.slots() > 1)
-                        .map(part -> "%,d for %s".formatted(part.machines(), part.name()))
-                        .toList();
+        List<String> machines = remedy.resized(old).stream()
+                .filter(part -> part.slots() > 1)
+                .map(part -> "%,d for %s".formatted(part.machines(), part.name()))
+                .toList();
         if (!machines.isEmpty()) {
             lines.add("In machines, that's " + String.join(", ", machines) + ".");
         }
-        lines.add(
-                "We ran it, and it met the objective."
-                        + remedy.run()
-                                .architecture()
-                                .cost()
-                                .map(cost -> " It costs " + dollars(cost) + " a month.")
-                                .orElse(""));
+        lines.add("We ran it, and it met the objective."
+                + remedy.run()
+                        .architecture()
+                        .cost()
+                        .map(cost -> " It costs " + dollars(cost) + " a month.")
+                        .orElse(""));
         return lines;
     }
 }

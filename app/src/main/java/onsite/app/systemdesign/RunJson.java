@@ -32,16 +32,10 @@ record RunJson(
 
     /// @param confidence the interval around each number that contains the true one in 99 of 100
     ///   runs
-    record LatencyJson(
-            double mean,
-            double p50,
-            double p95,
-            double p99,
-            Map<String, List<Double>> confidence) {}
+    record LatencyJson(double mean, double p50, double p95, double p99, Map<String, List<Double>> confidence) {}
 
     /// One kind of request, if there are several.
-    record RequestJson(
-            double throughput, double errorRate, LatencyJson latencySeconds, double goodput) {}
+    record RequestJson(double throughput, double errorRate, LatencyJson latencySeconds, double goodput) {}
 
     record ComponentJson(
             double utilization,
@@ -58,8 +52,7 @@ record RunJson(
         var components = new LinkedHashMap<String, ComponentJson>();
         whole.components()
                 .forEach((name, visits) ->
-                        components.put(
-                                name, component(visits, Optional.ofNullable(theory.get(name)))));
+                        components.put(name, component(visits, Optional.ofNullable(theory.get(name)))));
         var requests = new LinkedHashMap<String, RequestJson>();
         if (whole.requests().size() > 1) {
             whole.requests().forEach((name, answers) -> requests.put(name, request(answers)));
@@ -79,8 +72,7 @@ record RunJson(
     }
 
     private static RequestJson request(Answers answers) {
-        return new RequestJson(
-                answers.throughput(), answers.errorRate(), latency(answers), answers.goodput());
+        return new RequestJson(answers.throughput(), answers.errorRate(), latency(answers), answers.goodput());
     }
 
     private static LatencyJson latency(Answers answers) {
@@ -99,9 +91,7 @@ record RunJson(
 
     /// Nothing for a run that ended too early.
     private static List<Double> interval(Estimate measured) {
-        return Double.isInfinite(measured.high())
-                ? List.of()
-                : List.of(Math.max(0, measured.low()), measured.high());
+        return Double.isInfinite(measured.high()) ? List.of() : List.of(Math.max(0, measured.low()), measured.high());
     }
 
     private static ComponentJson component(Visits visits, Optional<Expected> theory) {
@@ -110,8 +100,7 @@ record RunJson(
                 visits.meanWait().value(),
                 visits.meanSojourn().value(),
                 visits.rejected(),
-                theory.map(found ->
-                                new TheoryJson(found.meanWait(), found.rejected(), found.model()))
+                theory.map(found -> new TheoryJson(found.meanWait(), found.rejected(), found.model()))
                         .orElse(null));
     }
 }

@@ -67,21 +67,12 @@ final class RunText {
         lines.add("");
         var head = new StringBuilder(Text.padded("", NAME_WIDTH)).append(column("objective"));
         shown.forEach(phase ->
-                head.append(
-                        column(
-                                phases.size() == 1
-                                        ? "measured"
-                                        : clock(phase.from()) + "–" + clock(phase.to()))));
+                head.append(column(phases.size() == 1 ? "measured" : clock(phase.from()) + "–" + clock(phase.to()))));
         lines.add(paint.faint(head.toString()));
         for (RequestKind kind : architecture.requests()) {
             Objective objective = kind.objective();
             row(kind.name(), "", shown, kind, answers -> rate(answers.throughput()));
-            row(
-                    "  failed",
-                    share(objective.errors()),
-                    shown,
-                    kind,
-                    answers -> share(answers.errorRate()));
+            row("  failed", share(objective.errors()), shown, kind, answers -> share(answers.errorRate()));
             row("  p50", limit(objective, 50), shown, kind, answers -> percentile(answers, 50));
             row("  p99", limit(objective, 99), shown, kind, answers -> percentile(answers, 99));
             if (objective.done() < Double.POSITIVE_INFINITY) {
@@ -90,15 +81,9 @@ final class RunText {
         }
         architecture
                 .cost()
-                .ifPresent(cost ->
-                        lines.add(
-                                Text.padded("cost per month", NAME_WIDTH)
-                                        + column(
-                                                architecture
-                                                        .budget()
-                                                        .map(Amounts::dollars)
-                                                        .orElse(""))
-                                        + column(dollars(cost))));
+                .ifPresent(cost -> lines.add(Text.padded("cost per month", NAME_WIDTH)
+                        + column(architecture.budget().map(Amounts::dollars).orElse(""))
+                        + column(dollars(cost))));
         for (Change each : architecture.events()) {
             lines.add(paint.faint(Text.cut(clock(each.at()) + "  " + words(each), Terminal.WIDTH)));
         }
@@ -111,15 +96,12 @@ final class RunText {
     }
 
     private static String percentile(Answers answers, double percentile) {
-        return answers.throughput() == 0 ? "–" : time(answers.latency(percentile).value());
+        return answers.throughput() == 0
+                ? "–"
+                : time(answers.latency(percentile).value());
     }
 
-    private void row(
-            String name,
-            String limit,
-            List<Report> shown,
-            RequestKind kind,
-            Function<Answers, String> value) {
+    private void row(String name, String limit, List<Report> shown, RequestKind kind, Function<Answers, String> value) {
         var row = new StringBuilder(Text.padded(Text.cut(name, NAME_WIDTH - 1), NAME_WIDTH));
         row.append(column(limit));
         shown.forEach(phase -> row.append(column(value.apply(phase.request(kind.name())))));
@@ -130,8 +112,7 @@ final class RunText {
         return switch (change) {
             case Change.Setting setting -> setting.component() + "  " + setting.what();
             case Change.Flush flush -> flush.component() + "  emptied";
-            case Change.Jobs jobs ->
-                    "%s  %,d more requests".formatted(jobs.component(), jobs.count());
+            case Change.Jobs jobs -> "%s  %,d more requests".formatted(jobs.component(), jobs.count());
             case Change.Traffic traffic -> RunFindings.number(traffic.factor()) + " times the load";
         };
     }
@@ -140,28 +121,23 @@ final class RunText {
         Report phase = bottleneck.phase();
         Map<String, Expected> theory = Theory.of(architecture.at(phase.from()));
         lines.add("");
-        lines.add(
-                paint.faint(
-                        Text.padded(phases.size() == 1 ? "" : RunFindings.during(phase), NAME_WIDTH)
-                                + column("busy")
-                                + column("requests")
-                                + column("rejected")
-                                + column("mean wait")
-                                + column("in theory")));
+        lines.add(paint.faint(Text.padded(phases.size() == 1 ? "" : RunFindings.during(phase), NAME_WIDTH)
+                + column("busy")
+                + column("requests")
+                + column("rejected")
+                + column("mean wait")
+                + column("in theory")));
         phase.components()
-                .forEach((name, visits) ->
-                        lines.add(
-                                (Text.padded(Text.cut(name, NAME_WIDTH - 1), NAME_WIDTH)
-                                                + column(share(visits.utilization()))
-                                                + column(rate(visits.arrivalRate()))
-                                                + column(share(visits.rejectedShare().value()))
-                                                + column(time(visits.meanWait().value()))
-                                                + column(
-                                                        Optional.ofNullable(theory.get(name))
-                                                                .map(Expected::meanWait)
-                                                                .map(Amounts::time)
-                                                                .orElse("")))
-                                        .stripTrailing()));
+                .forEach((name, visits) -> lines.add((Text.padded(Text.cut(name, NAME_WIDTH - 1), NAME_WIDTH)
+                                + column(share(visits.utilization()))
+                                + column(rate(visits.arrivalRate()))
+                                + column(share(visits.rejectedShare().value()))
+                                + column(time(visits.meanWait().value()))
+                                + column(Optional.ofNullable(theory.get(name))
+                                        .map(Expected::meanWait)
+                                        .map(Amounts::time)
+                                        .orElse("")))
+                        .stripTrailing()));
     }
 
     private static String column(String text) {
@@ -171,10 +147,9 @@ final class RunText {
     /// What would help.
     static List<String> of(Architecture old, Optional<Remedy> found) {
         return RunFindings.advice(old, found).stream()
-                .flatMap(line ->
-                        line.startsWith(" ")
-                                ? Stream.of(Text.cut(line, Terminal.WIDTH))
-                                : Text.wrapped(line, Terminal.WIDTH).stream())
+                .flatMap(line -> line.startsWith(" ")
+                        ? Stream.of(Text.cut(line, Terminal.WIDTH))
+                        : Text.wrapped(line, Terminal.WIDTH).stream())
                 .toList();
     }
 }

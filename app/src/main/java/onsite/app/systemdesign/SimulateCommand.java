@@ -40,9 +40,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON object")
     private boolean json;
 
-    @Option(
-            names = "--explain",
-            description = "look for a small change that would meet the objective")
+    @Option(names = "--explain", description = "look for a small change that would meet the objective")
     private boolean explain;
 
     public SimulateCommand(Terminal terminal) {
@@ -71,9 +69,7 @@ public final class SimulateCommand implements Callable<Integer> {
                 RunText.of(architecture, remedy).forEach(terminal.out()::println);
             }
         }
-        return run.meetsObjectives() || !RunFindings.hasObjective(run.architecture())
-                ? Exit.DONE
-                : Exit.NOT_ACCEPTED;
+        return run.meetsObjectives() || !RunFindings.hasObjective(run.architecture()) ? Exit.DONE : Exit.NOT_ACCEPTED;
     }
 
     private Architecture architecture() {
@@ -87,9 +83,6 @@ public final class SimulateCommand implements Callable<Integer> {
         if (architecture.isPresent()) {
             return architecture.get();
         }
-        throw new BadInput(
-                diagnostics.all().stream()
-                        .map(Diagnostic::toString)
-                        .collect(Collectors.joining("\n")));
+        throw new BadInput(diagnostics.all().stream().map(Diagnostic::toString).collect(Collectors.joining("\n")));
     }
 }

@@ -33,8 +33,7 @@ final class SimulatorRoutes implements Routes {
     /// Where nothing changes, this many are enough.
     private static final double VISITS_ENOUGH = 2e6;
 
-    private static final String FIRST =
-            """
+    private static final String FIRST = """
             load: {rate: 5000/s}
             objective: {p99: 50ms, errors: 0.1%}
             budget: $4000
@@ -71,13 +70,12 @@ final class SimulatorRoutes implements Routes {
     public void addTo(RoutesConfig routes) {
         routes.get(
                 PATH,
-                context ->
-                        show(
-                                context,
-                                Optional.ofNullable(context.queryParam("example"))
-                                        .map(this::example)
-                                        .orElse(FIRST),
-                                ""));
+                context -> show(
+                        context,
+                        Optional.ofNullable(context.queryParam("example"))
+                                .map(this::example)
+                                .orElse(FIRST),
+                        ""));
         routes.post(PATH, this::act);
     }
 
@@ -97,21 +95,15 @@ final class SimulatorRoutes implements Routes {
     private void show(Context context, String text, String action) {
         var mistakes = new ArrayList<String>();
         Optional<Architecture> design =
-                ArchitectureFile.read(
-                        text, (line, sentence) -> mistakes.add(Board.mistake(line, sentence)));
+                ArchitectureFile.read(text, (line, sentence) -> mistakes.add(Board.mistake(line, sentence)));
         Optional<Architecture> runnable = design.map(SimulatorRoutes::shortened);
         if (runnable.filter(it -> visits(it) > VISITS_MAX).isPresent()) {
-            mistakes.add(
-                    "This run is too long for the browser. Shorten it, as in run: {warmup: 5s, duration: 30s},"
-                            + " or use onsite design simulate.");
+            mistakes.add("This run is too long for the browser. Shorten it, as in run: {warmup: 5s, duration: 30s},"
+                    + " or use onsite design simulate.");
         }
-        Optional<SimulatorView.Result> result =
-                runnable.filter(_ ->
-                                mistakes.isEmpty()
-                                        && List.of("run", "advise", "apply").contains(action))
-                        .map(it ->
-                                simulations.inTurn(
-                                        () -> result(text, it, action.equals("advise"))));
+        Optional<SimulatorView.Result> result = runnable.filter(_ ->
+                        mistakes.isEmpty() && List.of("run", "advise", "apply").contains(action))
+                .map(it -> simulations.inTurn(() -> result(text, it, action.equals("advise"))));
         house.show(
                 context,
                 "systemdesign/simulator",
@@ -132,18 +124,16 @@ final class SimulatorRoutes implements Routes {
     }
 
     private static double visits(Architecture design) {
-        double busiest =
-                design.events().stream()
-                        .mapToDouble(event -> Demand.of(design.at(event.at())).total())
-                        .reduce(Demand.of(design).total(), Math::max);
+        double busiest = design.events().stream()
+                .mapToDouble(event -> Demand.of(design.at(event.at())).total())
+                .reduce(Demand.of(design).total(), Math::max);
         return busiest * (design.warmup() + design.duration());
     }
 
     private static Architecture shortened(Architecture design) {
         double seconds = Math.max(20, VISITS_ENOUGH / Demand.of(design).total());
         return design.isSteady() && seconds < design.duration()
-                ? design.during(
-                        List.of(), Math.min(design.warmup(), seconds / 4), Math.rint(seconds))
+                ? design.during(List.of(), Math.min(design.warmup(), seconds / 4), Math.rint(seconds))
                 : design;
     }
 
@@ -153,13 +143,12 @@ final class SimulatorRoutes implements Routes {
             return SimulatorView.Result.of(run, Optional.empty());
         }
         Optional<Remedy> remedy = Remedy.find(run);
-        String advised =
-                remedy.filter(it -> it.resized(design).size() == it.changes().size())
-                        .map(it -> resized(text, it.resized(design)))
-                        .orElse("");
+        String advised = remedy.filter(
+                        it -> it.resized(design).size() == it.changes().size())
+                .map(it -> resized(text, it.resized(design)))
+                .orElse("");
         return SimulatorView.Result.of(
-                run,
-                Optional.of(new SimulatorView.Advice(RunFindings.advice(design, remedy), advised)));
+                run, Optional.of(new SimulatorView.Advice(RunFindings.advice(design, remedy), advised)));
     }
 
     /// @return empty if the text can't be edited
@@ -168,12 +157,11 @@ final class SimulatorRoutes implements Routes {
         try {
             for (Component part : parts) {
                 boolean isWhole = part.slots() > 1 && part.servers() % part.slots() == 0;
-                text =
-                        DrawnText.set(
-                                text,
-                                part.name(),
-                                isWhole ? "machines" : "servers",
-                                String.valueOf(isWhole ? part.machines() : part.servers()));
+                text = DrawnText.set(
+                        text,
+                        part.name(),
+                        isWhole ? "machines" : "servers",
+                        String.valueOf(isWhole ? part.machines() : part.servers()));
             }
             return text;
         } catch (IllegalArgumentException _) {

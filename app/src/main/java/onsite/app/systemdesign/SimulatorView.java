@@ -46,43 +46,32 @@ public record SimulatorView(
         static Result of(Run run, Optional<Advice> advice) {
             Bottleneck bottleneck = Bottleneck.of(run);
             var busy = new HashMap<String, Double>();
-            bottleneck
-                    .phase()
-                    .components()
-                    .forEach((name, visits) -> busy.put(name, visits.utilization()));
+            bottleneck.phase().components().forEach((name, visits) -> busy.put(name, visits.utilization()));
             var findings = new ArrayList<>(RunFindings.of(run, bottleneck));
             Answers all = run.whole().all();
             if (run.meetsObjectives()) {
-                findings.addFirst(
-                        "In %s, it served %s with a p99 of %s."
-                                .formatted(
-                                        Amounts.time(run.architecture().duration()),
-                                        Amounts.rate(all.throughput()),
-                                        Amounts.time(all.latency(99).value())));
+                findings.addFirst("In %s, it served %s with a p99 of %s."
+                        .formatted(
+                                Amounts.time(run.architecture().duration()),
+                                Amounts.rate(all.throughput()),
+                                Amounts.time(all.latency(99).value())));
             }
             double arrivals = bottleneck.visits().arrivalRate();
             if (!run.misses().isEmpty()
                     && bottleneck.isFull()
                     && bottleneck.component().servers() > 0
                     && arrivals > bottleneck.capacity()) {
-                String cause =
-                        "It gets %s, but can only serve %s."
-                                .formatted(
-                                        Amounts.rate(arrivals),
-                                        Amounts.rate(bottleneck.capacity()));
+                String cause = "It gets %s, but can only serve %s."
+                        .formatted(Amounts.rate(arrivals), Amounts.rate(bottleneck.capacity()));
                 findings.removeLast(); // the same cause, in other words
                 String headline = Measured.label(bottleneck.component().name()) + " can't keep up";
                 return new Result(false, headline, List.of(cause), findings, busy, advice);
             }
-            var summary = Stream.of(findings.getFirst(), findings.getLast()).distinct().toList();
+            var summary = Stream.of(findings.getFirst(), findings.getLast())
+                    .distinct()
+                    .toList();
             findings.removeAll(summary);
-            return new Result(
-                    run.meetsObjectives(),
-                    RunFindings.verdict(run),
-                    summary,
-                    findings,
-                    busy,
-                    advice);
+            return new Result(run.meetsObjectives(), RunFindings.verdict(run), summary, findings, busy, advice);
         }
     }
 

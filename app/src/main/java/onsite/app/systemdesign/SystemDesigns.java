@@ -47,18 +47,14 @@ public final class SystemDesigns implements Feature {
     @Override
     public Shelf shelf(Content content, Journal journal) {
         return new Shelf(KIND, "System design", () -> listed.of(content))
-                .listed(
-                        Listing.SYSTEMS
-                                .inChapter("Design one")
-                                .linking(new Tab("Simulator", SimulatorRoutes.PATH)));
+                .listed(Listing.SYSTEMS.inChapter("Design one").linking(new Tab("Simulator", SimulatorRoutes.PATH)));
     }
 
     @Override
     public Routes pages(House house) {
         var simulations = new Turns();
         return routes -> {
-            new InterviewRoutes(house, () -> designs.of(house.content()).all(), simulations)
-                    .addTo(routes);
+            new InterviewRoutes(house, () -> designs.of(house.content()).all(), simulations).addTo(routes);
             new SimulatorRoutes(house, simulations).addTo(routes);
         };
     }
@@ -69,10 +65,7 @@ public final class SystemDesigns implements Feature {
         var checks = new ArrayList<ExerciseCheck>();
         for (DesignInterview interview : read.interviews().values()) {
             ExerciseCheck.Run run =
-                    _ ->
-                            new Found(
-                                    SampleProof.complaints(interview),
-                                    List.of(SampleProof.contents(interview)));
+                    _ -> new Found(SampleProof.complaints(interview), List.of(SampleProof.contents(interview)));
             var id = new ExerciseId(KIND, interview.slug());
             checks.add(ExerciseCheck.of(id, content.root(), "designs", getClass(), run));
         }
@@ -87,17 +80,15 @@ public final class SystemDesigns implements Feature {
         return new Designs(
                 read.interviews(),
                 read.interviews().values().stream()
-                        .map(interview ->
-                                exercise(interview, questions)
-                                        .with(teaser(content, interview.slug()).teaser()))
+                        .map(interview -> exercise(interview, questions)
+                                .with(teaser(content, interview.slug()).teaser()))
                         .toList());
     }
 
     /// The interview question about the same system knows its theme.
     private static Exercise exercise(DesignInterview interview, Questions questions) {
-        Optional<Question> question =
-                Optional.ofNullable(questions.questions().get(interview.slug()))
-                        .filter(each -> each.round() == RoundType.DESIGN);
+        Optional<Question> question = Optional.ofNullable(questions.questions().get(interview.slug()))
+                .filter(each -> each.round() == RoundType.DESIGN);
         return new Exercise(
                 new ExerciseId(KIND, interview.slug()),
                 interview.title(),

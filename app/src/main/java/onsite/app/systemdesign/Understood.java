@@ -23,8 +23,7 @@ import onsite.listening.questions.Understanding;
 /// What a candidate's own words mean to the interviewer.
 public final class Understood {
     /// Between two things that are said at once.
-    private static final String CLAUSES =
-            "[.;]|,? and |,? or (?=do|is|are|can|should)|, (?=how|what|do|is|are|can)";
+    private static final String CLAUSES = "[.;]|,? and |,? or (?=do|is|are|can|should)|, (?=how|what|do|is|are|can)";
 
     /// The model reads a whole question better than its pieces, so this only finds where another
     /// question begins.
@@ -38,13 +37,11 @@ public final class Understood {
     private record Meant(Set<Integer> sure, Set<Integer> maybe) {}
 
     /// The fields of [onsite.design.Act.Kind#SAY].
-    public static Map<String, String> fields(
-            Understanding understanding, String text, Interviewing interviewing) {
+    public static Map<String, String> fields(Understanding understanding, String text, Interviewing interviewing) {
         boolean isQuestion = text.contains("?");
         String reply = isQuestion ? "" : reply(text, interviewing);
         // Once there's a drawing, a statement is about the drawing.
-        boolean asks =
-                isQuestion || reply.isEmpty() && interviewing.step().compareTo(Step.DESIGN) < 0;
+        boolean asks = isQuestion || reply.isEmpty() && interviewing.step().compareTo(Step.DESIGN) < 0;
         if (!asks) {
             return Map.of("text", text, "facts", "", "maybe", "", "reply", reply);
         }
@@ -52,22 +49,14 @@ public final class Understood {
         Map<Integer, Question> questions = questions(interviewing, meaning);
         Meant meant = meant(text, meaning ? QUESTIONS : CLAUSES, questions, understanding::meant);
         List<Fact> facts = interviewing.interview().facts(interviewing.level());
-        String quote =
-                meant.sure().stream()
-                        .filter(Quotes::isQuote)
-                        .findFirst()
-                        .map(questions::get)
-                        .map(Question::answer)
-                        .orElse("");
+        String quote = meant.sure().stream()
+                .filter(Quotes::isQuote)
+                .findFirst()
+                .map(questions::get)
+                .map(Question::answer)
+                .orElse("");
         return Map.of(
-                "text",
-                text,
-                "facts",
-                ids(meant.sure(), facts),
-                "maybe",
-                ids(meant.maybe(), facts),
-                "reply",
-                quote);
+                "text", text, "facts", ids(meant.sure(), facts), "maybe", ids(meant.maybe(), facts), "reply", quote);
     }
 
     /// The facts in their order, and the [Quotes] of the problem.
@@ -85,12 +74,11 @@ public final class Understood {
 
     /// Goes by words alone, because the model's weights only fit questions.
     private static String reply(String text, Interviewing interviewing) {
-        List<DeepDive.Reply> replies =
-                interviewing
-                        .current()
-                        .map(interviewing::fitted)
-                        .map(DeepDive::replies)
-                        .orElse(List.of());
+        List<DeepDive.Reply> replies = interviewing
+                .current()
+                .map(interviewing::fitted)
+                .map(DeepDive::replies)
+                .orElse(List.of());
         var said = new TreeMap<Integer, Question>();
         replies.forEach(reply -> said.put(said.size(), question(reply.to(), "")));
         return meant(text, CLAUSES, said, TypedQuestion::meant).sure().stream()
@@ -116,11 +104,10 @@ public final class Understood {
         });
         var sure = new TreeSet<Integer>();
         var maybe = new LinkedHashSet<Integer>();
-        List<String> parts =
-                Stream.of((text + "?" + text.replaceAll(between, "?")).split("\\?"))
-                        .filter(part -> !part.isBlank())
-                        .distinct()
-                        .toList();
+        List<String> parts = Stream.of((text + "?" + text.replaceAll(between, "?")).split("\\?"))
+                .filter(part -> !part.isBlank())
+                .distinct()
+                .toList();
         for (String part : parts) {
             Integer same = exact.get(letters(part));
             if (same != null) {

@@ -30,8 +30,7 @@ import onsite.exercise.interview.Level;
 public final class AssignForm extends Form {
     public static final int TITLE_MAX = 80;
     private static final int DAYS_MAX = 366;
-    private static final List<String> FIELDS =
-            List.of("title", "due", "company", "level", "hours", "list", "seed");
+    private static final List<String> FIELDS = List.of("title", "due", "company", "level", "hours", "list", "seed");
 
     /// What can be assigned. Its `word` is in the form's address.
     public enum Type {
@@ -66,8 +65,7 @@ public final class AssignForm extends Form {
     }
 
     static AssignForm typed(Type type, Offer offer, Context context) {
-        return new AssignForm(
-                type, offer, Forms.typed(context, FIELDS, 200), context.formParams("exercise"));
+        return new AssignForm(type, offer, Forms.typed(context, FIELDS, 200), context.formParams("exercise"));
     }
 
     public Type type() {
@@ -88,7 +86,10 @@ public final class AssignForm extends Form {
 
     /// Cards come back on their own, and what people added themselves is private.
     private List<Exercise> assignable() {
-        return offer.exercises().ours().filter(each -> !each.id().is(ExerciseId.CARD)).toList();
+        return offer.exercises()
+                .ours()
+                .filter(each -> !each.id().is(ExerciseId.CARD))
+                .toList();
     }
 
     public List<Choice> shelves() {
@@ -102,19 +103,17 @@ public final class AssignForm extends Form {
 
     private Choice choice(Shelf shelf, List<Exercise> assignable) {
         Listing listing = shelf.listing();
-        List<Exercise> all =
-                assignable.stream()
-                        .filter(each -> each.id().is(shelf.kind()))
-                        .sorted(listing.order())
-                        .toList();
+        List<Exercise> all = assignable.stream()
+                .filter(each -> each.id().is(shelf.kind()))
+                .sorted(listing.order())
+                .toList();
         Map<String, List<Exercise>> chapters = new LinkedHashMap<>();
         listing.chapters().forEach(name -> chapters.put(name, new ArrayList<>()));
-        all.forEach(each ->
-                chapters.computeIfAbsent(listing.chapter().apply(each), _ -> new ArrayList<>())
-                        .add(each));
+        all.forEach(each -> chapters.computeIfAbsent(listing.chapter().apply(each), _ -> new ArrayList<>())
+                .add(each));
         chapters.values().removeIf(List::isEmpty);
-        return new Choice(
-                shelf.name(), chapters, (int) all.stream().filter(this::isChecked).count());
+        return new Choice(shelf.name(), chapters, (int)
+                all.stream().filter(this::isChecked).count());
     }
 
     /// Reads the field `due`. Empty after a complaint.
@@ -142,9 +141,9 @@ public final class AssignForm extends Form {
                 ? value("title")
                 : switch (type) {
                     case LIST ->
-                            list().filter(_ -> checked.isEmpty())
-                                    .map(KnownList::name)
-                                    .orElse("Exercises");
+                        list().filter(_ -> checked.isEmpty())
+                                .map(KnownList::name)
+                                .orElse("Exercises");
                     case PLAN -> "Study plan";
                     case LOOP -> "Mock interview";
                 };
@@ -179,14 +178,12 @@ public final class AssignForm extends Form {
 
     private Optional<Assignment.Task> plan() {
         require("hours", "Enter the hours per day, such as 2 or 1.5.");
-        Optional<Integer> minutes =
-                read("hours", text -> Typed.duration(text, ChronoUnit.HOURS))
-                        .map(time -> (int) Math.min(time.toMinutes(), Integer.MAX_VALUE));
+        Optional<Integer> minutes = read("hours", text -> Typed.duration(text, ChronoUnit.HOURS))
+                .map(time -> (int) Math.min(time.toMinutes(), Integer.MAX_VALUE));
         minutes.flatMap(TargetCheck::ofTime).ifPresent(sentence -> complain("hours", sentence));
         Optional<Slug> company = company();
         Optional<String> list = list().map(KnownList::id);
-        return level().flatMap(level ->
-                minutes.map(each -> new Assignment.Plan(company, level, each, list, listed())));
+        return level().flatMap(level -> minutes.map(each -> new Assignment.Plan(company, level, each, list, listed())));
     }
 
     private Optional<Assignment.Task> loop() {
@@ -197,18 +194,16 @@ public final class AssignForm extends Form {
             return Optional.empty();
         }
         long seed = Long.parseLong(value("seed"));
-        return level().flatMap(
-                        level -> company.map(slug -> new Assignment.Loop(slug, level, seed)));
+        return level().flatMap(level -> company.map(slug -> new Assignment.Loop(slug, level, seed)));
     }
 
     private Optional<Slug> company() {
         return read(
                 "company",
-                text ->
-                        companies().stream()
-                                .map(Company::slug)
-                                .filter(slug -> slug.text().equals(text))
-                                .findFirst(),
+                text -> companies().stream()
+                        .map(Company::slug)
+                        .filter(slug -> slug.text().equals(text))
+                        .findFirst(),
                 "Onsite doesn't know this company. Choose another.");
     }
 
@@ -228,11 +223,10 @@ public final class AssignForm extends Form {
     /// The problems of the chosen list, in learning order.
     private List<ExerciseId> listed() {
         return list().stream()
-                .flatMap(list ->
-                        shelves().stream()
-                                .flatMap(shelf -> shelf.chapters().values().stream())
-                                .flatMap(List::stream)
-                                .filter(list::has))
+                .flatMap(list -> shelves().stream()
+                        .flatMap(shelf -> shelf.chapters().values().stream())
+                        .flatMap(List::stream)
+                        .filter(list::has))
                 .map(Exercise::id)
                 .toList();
     }

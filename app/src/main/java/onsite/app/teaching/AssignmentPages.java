@@ -49,8 +49,7 @@ public final class AssignmentPages implements Routes {
 
     /// For Today; empty for teachers, and while nothing is assigned.
     public Html today(Context context) {
-        List<Assignment> current =
-                Visitor.of(context).is(Role.TEACHER) ? List.of() : course.current();
+        List<Assignment> current = Visitor.of(context).is(Role.TEACHER) ? List.of() : course.current();
         return current.isEmpty()
                 ? Html.NONE
                 : house.templates().part("teaching/today", view(house.visit(context), current));
@@ -70,22 +69,18 @@ public final class AssignmentPages implements Routes {
         return new AssignedView(
                 current.stream().map(homework::card).toList(),
                 course.assignments().consent(visit.person()),
-                Course.names(
-                        house.store().members().all().stream()
-                                .filter(member -> member.role().includes(Role.TEACHER))
-                                .map(Member::name)
-                                .toList()));
+                Course.names(house.store().members().all().stream()
+                        .filter(member -> member.role().includes(Role.TEACHER))
+                        .map(Member::name)
+                        .toList()));
     }
 
     private void answer(Context context) {
-        boolean shares =
-                switch (Forms.field(context, "share")) {
-                    case "yes" -> true;
-                    case "no" -> false;
-                    default ->
-                            throw new Refusal(
-                                    422, "No answer", "The field 'share' must be yes or no.");
-                };
+        boolean shares = switch (Forms.field(context, "share")) {
+            case "yes" -> true;
+            case "no" -> false;
+            default -> throw new Refusal(422, "No answer", "The field 'share' must be yes or no.");
+        };
         course.assignments().setConsent(house.visit(context).person(), shares, house.now());
         boolean fromToday = Forms.field(context, "from").equals("today");
         context.redirect(fromToday ? "/today" : PATH, HttpStatus.SEE_OTHER);
@@ -94,10 +89,9 @@ public final class AssignmentPages implements Routes {
     /// Replaces a plan that is still running only if the request names its version, which only the
     /// page that shows both plans does.
     private void adopt(Context context, boolean sent) {
-        Assignment assignment =
-                course.find(context.pathParam("n"))
-                        .filter(each -> each.due().isAfter(course.today()))
-                        .orElseThrow(AssignmentPages::gone);
+        Assignment assignment = course.find(context.pathParam("n"))
+                .filter(each -> each.due().isAfter(course.today()))
+                .orElseThrow(AssignmentPages::gone);
         if (!(assignment.task() instanceof Assignment.Plan plan)) {
             throw gone();
         }
@@ -110,11 +104,8 @@ public final class AssignmentPages implements Routes {
                 || (running.isEmpty() && !sent)) {
             context.redirect("/today", HttpStatus.SEE_OTHER);
         } else if (!sent) {
-            var view =
-                    new AssignedView.Replacing(
-                            assignment.n(), words(running.orElseThrow()), words(target), seen);
-            house.show(
-                    context, "teaching/replace", "Replace your plan", Chrome.Section.TODAY, view);
+            var view = new AssignedView.Replacing(assignment.n(), words(running.orElseThrow()), words(target), seen);
+            house.show(context, "teaching/replace", "Replace your plan", Chrome.Section.TODAY, view);
         } else if (running.isPresent() && !Forms.field(context, "seen").equals(seen)) {
             context.redirect(context.path(), HttpStatus.SEE_OTHER);
         } else {
@@ -128,8 +119,7 @@ public final class AssignmentPages implements Routes {
     }
 
     /// Keeps what people said about themselves: their time, languages and known topics.
-    private StoredTarget target(
-            Assignment assignment, Assignment.Plan plan, Optional<StoredTarget> before) {
+    private StoredTarget target(Assignment assignment, Assignment.Plan plan, Optional<StoredTarget> before) {
         LocalDate due = assignment.due();
         return new StoredTarget(
                 plan.company(),
@@ -149,15 +139,14 @@ public final class AssignmentPages implements Routes {
     }
 
     private StoredTarget checked(StoredTarget stored) {
-        var target =
-                new Target(
-                        Optional.empty(),
-                        stored.level(),
-                        stored.date(),
-                        stored.minutesADay(),
-                        stored.daysOff(),
-                        stored.datesOff(),
-                        stored.languages());
+        var target = new Target(
+                Optional.empty(),
+                stored.level(),
+                stored.date(),
+                stored.minutesADay(),
+                stored.daysOff(),
+                stored.datesOff(),
+                stored.languages());
         Optional<String> complaint = TargetCheck.complaint(target, course.today());
         if (complaint.isPresent()) {
             throw new Refusal(409, "Your plan is unchanged", complaint.get());

@@ -55,34 +55,30 @@ final class Course {
 
     /// @param n as an address has it
     Optional<Assignment> find(String n) {
-        return current().stream().filter(each -> String.valueOf(each.n()).equals(n)).findFirst();
+        return current().stream()
+                .filter(each -> String.valueOf(each.n()).equals(n))
+                .findFirst();
     }
 
     /// Such as `Due on Friday`.
     String due(Assignment assignment) {
-        return (assignment.due().isBefore(today()) ? "Was due " : "Due ")
-                + Dates.in(assignment.due(), today());
+        return (assignment.due().isBefore(today()) ? "Was due " : "Due ") + Dates.in(assignment.due(), today());
     }
 
     /// Such as `Mock loop: Google, senior`.
     String about(Assignment.Task task) {
         return switch (task) {
-            case Assignment.ExerciseList list ->
-                    Words.count(list.exercises().size(), "exercise", "exercises");
+            case Assignment.ExerciseList list -> Words.count(list.exercises().size(), "exercise", "exercises");
             case Assignment.Plan plan -> "Plan: " + goal(plan.company(), plan.level(), plan.list());
             case Assignment.Loop loop ->
-                    "Mock loop: "
-                            + goal(Optional.of(loop.company()), loop.level(), Optional.empty());
+                "Mock loop: " + goal(Optional.of(loop.company()), loop.level(), Optional.empty());
         };
     }
 
     /// Such as `Google, senior, Blind 75`.
     String goal(Optional<Slug> company, Level level, Optional<String> list) {
         List<String> words = new ArrayList<>();
-        words.add(
-                company.flatMap(house.interview()::company)
-                        .map(Company::name)
-                        .orElse("a typical company"));
+        words.add(company.flatMap(house.interview()::company).map(Company::name).orElse("a typical company"));
         words.add(level.id());
         list.flatMap(this::list).map(KnownList::name).ifPresent(words::add);
         return String.join(", ", words);
@@ -107,11 +103,10 @@ final class Course {
 
     /// In alphabetical order, which says nothing about who is ahead: `Ana, Ben and Cy`.
     static String names(List<String> names) {
-        List<String> sorted = names.stream().sorted(Collator.getInstance(Locale.US)).toList();
+        List<String> sorted =
+                names.stream().sorted(Collator.getInstance(Locale.US)).toList();
         return sorted.size() < 2
                 ? String.join("", sorted)
-                : String.join(", ", sorted.subList(0, sorted.size() - 1))
-                        + " and "
-                        + sorted.getLast();
+                : String.join(", ", sorted.subList(0, sorted.size() - 1)) + " and " + sorted.getLast();
     }
 }

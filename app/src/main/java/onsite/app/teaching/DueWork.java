@@ -25,26 +25,21 @@ public record DueWork(Store store, LocalDate today) {
     /// Those that are due first come first. Empty for teachers.
     public List<Assigned> of(Person person, Exercises exercises) {
         var assignments = new Assignments(store);
-        List<Assignment> lists =
-                assignments.dueSince(today.minusDays(Course.DAYS_AFTER_DUE)).stream()
-                        .filter(each -> each.task() instanceof Assignment.ExerciseList)
-                        .toList();
-        if (lists.isEmpty()
-                || !store.members()
-                        .find(person)
-                        .map(Member::role)
-                        .equals(Optional.of(Role.MEMBER))) {
+        List<Assignment> lists = assignments.dueSince(today.minusDays(Course.DAYS_AFTER_DUE)).stream()
+                .filter(each -> each.task() instanceof Assignment.ExerciseList)
+                .toList();
+        if (lists.isEmpty() || !store.members().find(person).map(Member::role).equals(Optional.of(Role.MEMBER))) {
             return List.of();
         }
         LocalDate last = hasPlan(person) ? today.plusDays(DAYS_BEFORE_PLAN) : LocalDate.MAX;
-        List<Assignment> due = lists.stream().filter(each -> !each.due().isAfter(last)).toList();
+        List<Assignment> due =
+                lists.stream().filter(each -> !each.due().isAfter(last)).toList();
         var standings = new Standings(assignments.own(person), due, exercises);
         List<Assigned> open = new ArrayList<>();
         for (Assignment assignment : due) {
-            String note =
-                    assignment.title()
-                            + (assignment.due().isBefore(today) ? ", was due " : ", due ")
-                            + Dates.in(assignment.due(), today);
+            String note = assignment.title()
+                    + (assignment.due().isBefore(today) ? ", was due " : ", due ")
+                    + Dates.in(assignment.due(), today);
             for (ExerciseId id : assignment.task().exercises()) {
                 if (standings.of(person, assignment, id).state() != State.DONE) {
                     open.add(new Assigned(id, note));

@@ -41,12 +41,11 @@ final class Homework {
 
     Card card(Assignment assignment) {
         List<Row> rows = rows(assignment);
-        Next next =
-                switch (assignment.task()) {
-                    case Assignment.ExerciseList _ -> list(rows);
-                    case Assignment.Plan plan -> plan(assignment, plan);
-                    case Assignment.Loop loop -> loop(loop);
-                };
+        Next next = switch (assignment.task()) {
+            case Assignment.ExerciseList _ -> list(rows);
+            case Assignment.Plan plan -> plan(assignment, plan);
+            case Assignment.Loop loop -> loop(loop);
+        };
         return new Card(
                 assignment.n(),
                 assignment.title(),
@@ -60,33 +59,28 @@ final class Homework {
 
     private List<Row> rows(Assignment assignment) {
         record Line(Exercise exercise, Standing standing) {}
-        List<Line> lines =
-                assignment.task().exercises().stream()
-                        .flatMap(id -> exercises.apply(id).stream())
-                        .map(each -> new Line(each, standings.of(person, assignment, each.id())))
-                        .toList();
-        Map<SubmissionId, FailedTest> tests =
-                work.failedTests(
-                        lines.stream()
-                                .flatMap(line -> line.standing().mistake().stream())
-                                .map(Run::id)
-                                .toList());
+        List<Line> lines = assignment.task().exercises().stream()
+                .flatMap(id -> exercises.apply(id).stream())
+                .map(each -> new Line(each, standings.of(person, assignment, each.id())))
+                .toList();
+        Map<SubmissionId, FailedTest> tests = work.failedTests(lines.stream()
+                .flatMap(line -> line.standing().mistake().stream())
+                .map(Run::id)
+                .toList());
         List<Row> rows = new ArrayList<>();
         for (Line line : lines) {
             Standing standing = line.standing();
-            String test =
-                    standing.mistake()
-                            .map(run -> tests.get(run.id()))
-                            .map(failed -> " on “" + failed.name() + "”")
-                            .orElse("");
-            rows.add(
-                    new Row(
-                            line.exercise().name(),
-                            Exercises.address(line.exercise().id()),
-                            standing.state() == State.DONE,
-                            standing.state() == State.STUCK
-                                    ? State.STUCK.label + ": " + standing.verdict() + test
-                                    : standing.state().label));
+            String test = standing.mistake()
+                    .map(run -> tests.get(run.id()))
+                    .map(failed -> " on “" + failed.name() + "”")
+                    .orElse("");
+            rows.add(new Row(
+                    line.exercise().name(),
+                    Exercises.address(line.exercise().id()),
+                    standing.state() == State.DONE,
+                    standing.state() == State.STUCK
+                            ? State.STUCK.label + ": " + standing.verdict() + test
+                            : standing.state().label));
         }
         return rows;
     }
@@ -99,8 +93,7 @@ final class Homework {
                 rows.stream()
                         .filter(row -> !row.done())
                         .findFirst()
-                        .map(row ->
-                                new Action(begun ? "Continue" : "Start", row.address(), Map.of())),
+                        .map(row -> new Action(begun ? "Continue" : "Start", row.address(), Map.of())),
                 "");
     }
 
@@ -120,11 +113,10 @@ final class Homework {
         Optional<Standings.LoopProgress> begun = standings.loop(person, loop);
         String shared = standings.of(person, loop).state().label + ".";
         if (begun.isEmpty()) {
-            Map<String, String> fields =
-                    Map.of(
-                            "company", loop.company().text(),
-                            "level", loop.level().id(),
-                            "seed", String.valueOf(loop.seed()));
+            Map<String, String> fields = Map.of(
+                    "company", loop.company().text(),
+                    "level", loop.level().id(),
+                    "seed", String.valueOf(loop.seed()));
             return new Next("", Optional.of(new Action("Start", "/mocks", fields)), shared);
         }
         Standings.LoopProgress progress = begun.get();

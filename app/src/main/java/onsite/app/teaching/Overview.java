@@ -50,7 +50,8 @@ final class Overview {
         Set<Person> agreed = new HashSet<>(work.people());
         this.standings = new Standings(work, assignments, exercises);
         agreed.retainAll(new HashSet<>(work.people()));
-        this.sharing = students.stream().filter(each -> agreed.contains(each.person())).toList();
+        this.sharing =
+                students.stream().filter(each -> agreed.contains(each.person())).toList();
     }
 
     private record Stuck(String name, String verdict, Run run) {}
@@ -61,11 +62,10 @@ final class Overview {
         List<Block> blocks = new ArrayList<>();
         List<Tally> all = new ArrayList<>();
         for (Assignment assignment : assignments) {
-            List<Tally> tallies =
-                    assignment.task().exercises().stream()
-                            .flatMap(id -> exercises.apply(id).stream())
-                            .map(exercise -> tally(assignment, exercise))
-                            .toList();
+            List<Tally> tallies = assignment.task().exercises().stream()
+                    .flatMap(id -> exercises.apply(id).stream())
+                    .map(exercise -> tally(assignment, exercise))
+                    .toList();
             all.addAll(tallies);
             blocks.add(block(assignment, tallies.stream().map(Overview::row).toList()));
         }
@@ -87,15 +87,14 @@ final class Overview {
         for (Member member : sharing) {
             Standing standing = standings.of(member.person(), assignment, exercise.id());
             all.add(standing);
-            standing.mistake()
-                    .ifPresent(run -> stuck.add(new Stuck(member.name(), standing.verdict(), run)));
+            standing.mistake().ifPresent(run -> stuck.add(new Stuck(member.name(), standing.verdict(), run)));
         }
         return new Tally(exercise, counts(all), stuck);
     }
 
     private static Counts counts(List<Standing> all) {
-        Function<State, Integer> count =
-                state -> (int) all.stream().filter(each -> each.state() == state).count();
+        Function<State, Integer> count = state ->
+                (int) all.stream().filter(each -> each.state() == state).count();
         return new Counts(
                 count.apply(State.DONE),
                 count.apply(State.WORKING),
@@ -109,10 +108,9 @@ final class Overview {
                 Exercises.address(tally.exercise().id()),
                 tally.counts(),
                 byVerdict(tally.stuck()).stream()
-                        .map(same ->
-                                new TeacherView.Stuck(
-                                        same.getFirst().verdict(),
-                                        Course.names(same.stream().map(Stuck::name).toList())))
+                        .map(same -> new TeacherView.Stuck(
+                                same.getFirst().verdict(),
+                                Course.names(same.stream().map(Stuck::name).toList())))
                         .toList());
     }
 
@@ -122,10 +120,7 @@ final class Overview {
 
     /// The largest group first.
     private static List<List<Stuck>> grouped(List<Stuck> stuck, Function<Stuck, String> key) {
-        return stuck.stream()
-                .collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
+        return stuck.stream().collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList())).values().stream()
                 .sorted(Comparator.comparingInt(same -> -same.size()))
                 .toList();
     }
@@ -147,18 +142,17 @@ final class Overview {
         return switch (assignment.task()) {
             case Assignment.ExerciseList _ -> "";
             case Assignment.Plan plan -> {
-                long following =
-                        people.stream()
-                                .filter(person -> standings.follows(person, assignment, plan))
-                                .count();
+                long following = people.stream()
+                        .filter(person -> standings.follows(person, assignment, plan))
+                        .count();
                 yield following == 0
                         ? "Nobody who shares with you uses this plan yet."
                         : Words.count((int) following, "person uses", "people use") + " this plan.";
             }
             case Assignment.Loop loop ->
-                    counts(people.stream().map(person -> standings.of(person, loop)).toList())
-                                    .words()
-                            + ".";
+                counts(people.stream().map(person -> standings.of(person, loop)).toList())
+                                .words()
+                        + ".";
         };
     }
 
@@ -168,15 +162,14 @@ final class Overview {
                 work.failedTests(stuck.stream().map(each -> each.run().id()).toList());
         Function<Stuck, Optional<FailedTest>> test =
                 each -> Optional.ofNullable(tests.get(each.run().id()));
-        Optional<List<Stuck>> sameTest =
-                grouped(
-                                stuck.stream()
-                                        .filter(each -> test.apply(each).isPresent())
-                                        .toList(),
-                                each -> each.verdict() + test.apply(each).orElseThrow())
-                        .stream()
-                        .findFirst()
-                        .filter(same -> same.size() > 1 || stuck.size() == 1);
+        Optional<List<Stuck>> sameTest = grouped(
+                        stuck.stream()
+                                .filter(each -> test.apply(each).isPresent())
+                                .toList(),
+                        each -> each.verdict() + test.apply(each).orElseThrow())
+                .stream()
+                .findFirst()
+                .filter(same -> same.size() > 1 || stuck.size() == 1);
         List<Stuck> same = sameTest.orElseGet(() -> byVerdict(stuck).getFirst());
         String where = sameTest.isPresent() ? " on this test:" : ".";
         return new TeacherView.Topic(

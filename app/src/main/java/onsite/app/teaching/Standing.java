@@ -40,11 +40,10 @@ record Standing(State state, Optional<Run> mistake) {
         if (runs.isEmpty()) {
             return NOTHING;
         }
-        List<Run> judged =
-                runs.stream()
-                        .filter(run ->
-                                run.verdict().filter(it -> it != Verdict.JUDGE_ERROR).isPresent())
-                        .toList();
+        List<Run> judged = runs.stream()
+                .filter(run ->
+                        run.verdict().filter(it -> it != Verdict.JUDGE_ERROR).isPresent())
+                .toList();
         return failedOften(judged)
                 .or(() -> failedLong(judged))
                 .map(run -> new Standing(State.STUCK, Optional.of(run)))
@@ -53,22 +52,22 @@ record Standing(State state, Optional<Run> mistake) {
 
     /// Compile errors don't count here: three typos in a minute are no reason to call a teacher.
     private static Optional<Run> failedOften(List<Run> judged) {
-        List<Run> failed =
-                judged.stream()
-                        .filter(Run::submitted)
-                        .filter(run ->
-                                !is(run, Verdict.ACCEPTED) && !is(run, Verdict.COMPILE_ERROR))
-                        .toList();
+        List<Run> failed = judged.stream()
+                .filter(Run::submitted)
+                .filter(run -> !is(run, Verdict.ACCEPTED) && !is(run, Verdict.COMPILE_ERROR))
+                .toList();
         return failed.size() < FAILURES ? Optional.empty() : Optional.of(failed.getLast());
     }
 
     /// Finds people who never submit, because they can't get past the samples.
     private static Optional<Run> failedLong(List<Run> judged) {
-        List<Run> streak =
-                judged.reversed().stream().takeWhile(run -> !is(run, Verdict.ACCEPTED)).toList();
+        List<Run> streak = judged.reversed().stream()
+                .takeWhile(run -> !is(run, Verdict.ACCEPTED))
+                .toList();
         Duration worked = Duration.ZERO;
         for (int i = 1; i < streak.size(); i++) {
-            Duration pause = Duration.between(streak.get(i).at(), streak.get(i - 1).at());
+            Duration pause =
+                    Duration.between(streak.get(i).at(), streak.get(i - 1).at());
             worked = pause.compareTo(PAUSE_MAX) > 0 ? worked : worked.plus(pause);
         }
         return worked.compareTo(STRUGGLE) < 0 ? Optional.empty() : Optional.of(streak.getFirst());

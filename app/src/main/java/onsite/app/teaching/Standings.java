@@ -38,40 +38,33 @@ final class Standings {
     private final Map<Person, Map<SessionId, List<SessionLog.Event>>> sessions;
 
     Standings(AssignedWork work, List<Assignment> assignments, Exercises exercises) {
-        Map<Boolean, Set<ExerciseId>> judged =
-                assignments.stream()
-                        .flatMap(each -> each.task().exercises().stream())
-                        .collect(
-                                Collectors.partitioningBy(
-                                        id -> isJudged(id, exercises), Collectors.toSet()));
-        Set<ExerciseId> submitted =
-                judged.getOrDefault(true, Set.of()).stream()
-                        .flatMap(id -> Stage.ids(id).stream())
-                        .collect(Collectors.toSet());
+        Map<Boolean, Set<ExerciseId>> judged = assignments.stream()
+                .flatMap(each -> each.task().exercises().stream())
+                .collect(Collectors.partitioningBy(id -> isJudged(id, exercises), Collectors.toSet()));
+        Set<ExerciseId> submitted = judged.getOrDefault(true, Set.of()).stream()
+                .flatMap(id -> Stage.ids(id).stream())
+                .collect(Collectors.toSet());
         // Runs first: if a submission is accepted in between, the second query says "done".
         earliest(assignments, task -> !task.exercises().isEmpty())
                 .map(since -> work.unsolved(submitted, since))
                 .orElse(List.of())
-                .forEach(run ->
-                        runs.computeIfAbsent(whole(run.work()), _ -> new ArrayList<>()).add(run));
-        work.accepted(submitted)
-                .forEach((passed, at) -> {
-                    Work whole = whole(passed);
-                    if (whole.equals(passed)) {
-                        done.add(passed);
-                    } else {
-                        advanced.merge(whole, at, (a, b) -> a.isAfter(b) ? a : b);
-                    }
-                });
+                .forEach(run -> runs.computeIfAbsent(whole(run.work()), _ -> new ArrayList<>())
+                        .add(run));
+        work.accepted(submitted).forEach((passed, at) -> {
+            Work whole = whole(passed);
+            if (whole.equals(passed)) {
+                done.add(passed);
+            } else {
+                advanced.merge(whole, at, (a, b) -> a.isAfter(b) ? a : b);
+            }
+        });
         done.addAll(work.finished(judged.getOrDefault(false, Set.of())));
-        targets =
-                earliest(assignments, Assignment.Plan.class::isInstance)
-                        .map(_ -> work.targets())
-                        .orElse(Map.of());
-        sessions =
-                earliest(assignments, Assignment.Loop.class::isInstance)
-                        .map(work::loopEvents)
-                        .orElse(Map.of());
+        targets = earliest(assignments, Assignment.Plan.class::isInstance)
+                .map(_ -> work.targets())
+                .orElse(Map.of());
+        sessions = earliest(assignments, Assignment.Loop.class::isInstance)
+                .map(work::loopEvents)
+                .orElse(Map.of());
     }
 
     /// Then only an accepted submission finishes it, and no grade or rating does.
@@ -80,8 +73,7 @@ final class Standings {
                 || exercises.shelf(id.kind()).filter(Shelf::showsSubmissions).isPresent();
     }
 
-    private static Optional<Instant> earliest(
-            List<Assignment> assignments, Predicate<Assignment.Task> wanted) {
+    private static Optional<Instant> earliest(List<Assignment> assignments, Predicate<Assignment.Task> wanted) {
         return assignments.stream()
                 .filter(each -> wanted.test(each.task()))
                 .map(Assignment::at)
@@ -89,9 +81,7 @@ final class Standings {
     }
 
     private static Work whole(Work work) {
-        return Stage.divides(work.exercise())
-                ? new Work(work.person(), Stage.whole(work.exercise()))
-                : work;
+        return Stage.divides(work.exercise()) ? new Work(work.person(), Stage.whole(work.exercise())) : work;
     }
 
     Standing of(Person person, Assignment assignment, ExerciseId exercise) {
@@ -100,14 +90,11 @@ final class Standings {
             return Standing.DONE;
         }
         Instant advancedAt = advanced.getOrDefault(work, Instant.MIN);
-        List<Run> since =
-                runs.getOrDefault(work, List.of()).stream()
-                        .filter(run -> !run.at().isBefore(assignment.at()))
-                        .filter(run -> run.at().isAfter(advancedAt))
-                        .toList();
-        return since.isEmpty() && advanced.containsKey(work)
-                ? Standing.WORKING
-                : Standing.unsolved(since);
+        List<Run> since = runs.getOrDefault(work, List.of()).stream()
+                .filter(run -> !run.at().isBefore(assignment.at()))
+                .filter(run -> run.at().isAfter(advancedAt))
+                .toList();
+        return since.isEmpty() && advanced.containsKey(work) ? Standing.WORKING : Standing.unsolved(since);
     }
 
     boolean follows(Person person, Assignment assignment, Assignment.Plan plan) {
@@ -134,22 +121,18 @@ final class Standings {
     Optional<LoopProgress> loop(Person person, Assignment.Loop assigned) {
         Map<SessionId, List<SessionLog.Event>> events = sessions.getOrDefault(person, Map.of());
         // Only the last event counts, because people can undo the end of a round.
-        Predicate<SessionId> ended =
-                round ->
-                        Optional.ofNullable(events.get(round))
-                                .filter(all -> all.getLast().kind() == SessionLog.Kind.ENDED)
-                                .isPresent();
+        Predicate<SessionId> ended = round -> Optional.ofNullable(events.get(round))
+                .filter(all -> all.getLast().kind() == SessionLog.Kind.ENDED)
+                .isPresent();
         return events.values().stream()
                 .flatMap(session -> LoopState.of(session).stream())
-                .filter(state ->
-                        state.loop().seed() == assigned.seed()
-                                && state.loop().company().equals(assigned.company())
-                                && state.loop().level() == assigned.level())
-                .map(state ->
-                        new LoopProgress(
-                                state.id(),
-                                (int) state.rounds().values().stream().filter(ended).count(),
-                                state.loop().rounds().size()))
+                .filter(state -> state.loop().seed() == assigned.seed()
+                        && state.loop().company().equals(assigned.company())
+                        && state.loop().level() == assigned.level())
+                .map(state -> new LoopProgress(
+                        state.id(),
+                        (int) state.rounds().values().stream().filter(ended).count(),
+                        state.loop().rounds().size()))
                 .max(Comparator.comparingInt(LoopProgress::over));
     }
 

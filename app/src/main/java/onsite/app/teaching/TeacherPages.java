@@ -47,17 +47,14 @@ public final class TeacherPages implements Routes {
     }
 
     private void overview(Context context) {
-        var overview =
-                new Overview(
-                        course,
-                        house.store().members().all().stream()
-                                .filter(member -> member.role() == Role.MEMBER)
-                                .toList(),
-                        house.visit(context).practice().exercises());
-        TeacherView view =
-                overview.view(
-                        Visitor.of(context).group().map(Group::name).orElseThrow(),
-                        number(context.queryParam("withdrawn")));
+        var overview = new Overview(
+                course,
+                house.store().members().all().stream()
+                        .filter(member -> member.role() == Role.MEMBER)
+                        .toList(),
+                house.visit(context).practice().exercises());
+        TeacherView view = overview.view(
+                Visitor.of(context).group().map(Group::name).orElseThrow(), number(context.queryParam("withdrawn")));
         house.show(context, "teaching/overview", "Teaching", Chrome.Section.TEACHING, view);
         // The Back button mustn't show what somebody has taken back since.
         context.header("Cache-Control", "no-store");
@@ -72,11 +69,7 @@ public final class TeacherPages implements Routes {
 
     private AssignForm empty(AssignForm.Type type, Context context) {
         String seed = String.valueOf(house.random().nextInt(Integer.MAX_VALUE));
-        return new AssignForm(
-                type,
-                offer(context),
-                Map.of("level", "senior", "hours", "2", "seed", seed),
-                List.of());
+        return new AssignForm(type, offer(context), Map.of("level", "senior", "hours", "2", "seed", seed), List.of());
     }
 
     private void show(Context context, AssignForm form) {
@@ -86,8 +79,7 @@ public final class TeacherPages implements Routes {
     private void assign(AssignForm.Type type, Context context) {
         AssignForm form = AssignForm.typed(type, offer(context), context);
         String title = form.title();
-        Optional<LocalDate> due =
-                AssignForm.due(form, course.today(), type == AssignForm.Type.PLAN);
+        Optional<LocalDate> due = AssignForm.due(form, course.today(), type == AssignForm.Type.PLAN);
         Optional<Assignment.Task> task = form.task();
         if (form.hasComplaints()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);
@@ -115,7 +107,9 @@ public final class TeacherPages implements Routes {
 
     private void askForDate(Context context) {
         Assignment assignment = assignment(context);
-        show(context, new Moving(assignment, new Form(Map.of("due", assignment.due().toString()))));
+        show(
+                context,
+                new Moving(assignment, new Form(Map.of("due", assignment.due().toString()))));
     }
 
     private void show(Context context, Moving view) {
@@ -123,9 +117,7 @@ public final class TeacherPages implements Routes {
     }
 
     private void move(Context context) {
-        var moving =
-                new Moving(
-                        assignment(context), new Form(Forms.typed(context, List.of("due"), 200)));
+        var moving = new Moving(assignment(context), new Form(Forms.typed(context, List.of("due"), 200)));
         Optional<LocalDate> due = AssignForm.due(moving.form(), course.today(), moving.isPlan());
         if (due.isEmpty()) {
             context.status(HttpStatus.UNPROCESSABLE_CONTENT);

@@ -29,13 +29,7 @@ public record TeacherView(
     /// @param summary for a plan or a loop; may be empty
     /// @param folded of a long list, the exercises that nobody is stuck on
     public record Block(
-            long n,
-            String title,
-            String about,
-            String due,
-            String summary,
-            List<Row> rows,
-            List<Row> folded) {
+            long n, String title, String about, String due, String summary, List<Row> rows, List<Row> folded) {
         public Block {
             rows = List.copyOf(rows);
             folded = List.copyOf(folded);

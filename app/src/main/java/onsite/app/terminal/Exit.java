@@ -15,8 +15,6 @@ public final class Exit {
     private Exit() {}
 
     public static int of(Verdict verdict) {
-        return verdict == Verdict.ACCEPTED
-                ? DONE
-                : verdict == Verdict.JUDGE_ERROR ? JUDGE_ERROR : NOT_ACCEPTED;
+        return verdict == Verdict.ACCEPTED ? DONE : verdict == Verdict.JUDGE_ERROR ? JUDGE_ERROR : NOT_ACCEPTED;
     }
 }

@@ -22,9 +22,8 @@ public record Terminal(PrintStream out, PrintStream err, Paint paint, boolean li
             boolean outIsTerminal,
             boolean errIsTerminal,
             Map<String, String> environment) {
-        boolean plain =
-                !environment.getOrDefault("NO_COLOR", "").isEmpty()
-                        || environment.getOrDefault("TERM", "").equals("dumb");
+        boolean plain = !environment.getOrDefault("NO_COLOR", "").isEmpty()
+                || environment.getOrDefault("TERM", "").equals("dumb");
         return new Terminal(
                 out,
                 err,
@@ -37,25 +36,23 @@ public record Terminal(PrintStream out, PrintStream err, Paint paint, boolean li
         if (lines == 0) {
             return this;
         }
-        var rest =
-                new OutputStream() {
-                    private int left = lines;
+        var rest = new OutputStream() {
+            private int left = lines;
 
-                    @Override
-                    public void write(int b) {
-                        if (left == 0) {
-                            out.write(b);
-                        } else if (b == '\n') {
-                            left--;
-                        }
-                    }
+            @Override
+            public void write(int b) {
+                if (left == 0) {
+                    out.write(b);
+                } else if (b == '\n') {
+                    left--;
+                }
+            }
 
-                    @Override
-                    public void flush() {
-                        out.flush();
-                    }
-                };
-        return new Terminal(
-                new PrintStream(rest, true, StandardCharsets.UTF_8), err, paint, lively);
+            @Override
+            public void flush() {
+                out.flush();
+            }
+        };
+        return new Terminal(new PrintStream(rest, true, StandardCharsets.UTF_8), err, paint, lively);
     }
 }

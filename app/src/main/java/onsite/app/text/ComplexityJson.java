@@ -46,8 +46,7 @@ record ComplexityJson(
                 measured,
                 exponent,
                 points,
-                stated.map(growth ->
-                        new Statement(growth, statement.orElseThrow(), others.orElseThrow())),
+                stated.map(growth -> new Statement(growth, statement.orElseThrow(), others.orElseThrow())),
                 memory,
                 timesReference);
     }

@@ -30,10 +30,7 @@ public record ComplexityWords(Function<Growth, String> growth) {
     }
 
     private static String slowdown(double times) {
-        return String.format(
-                Locale.ROOT,
-                " But your code took %.1f times as long as the reference solution.",
-                times);
+        return String.format(Locale.ROOT, " But your code took %.1f times as long as the reference solution.", times);
     }
 
     private String o(Growth of) {
@@ -47,9 +44,7 @@ public record ComplexityWords(Function<Growth, String> growth) {
 
     /// Of a submission whose time was not measured, as that of a wrong answer.
     public String uncompared(Growth stated) {
-        return "You said "
-                + o(stated)
-                + ". Onsite checks this when your submission is accepted or too slow.";
+        return "You said " + o(stated) + ". Onsite checks this when your submission is accepted or too slow.";
     }
 
     /// Why, in words that promise no more than a measurement can keep.
@@ -57,20 +52,17 @@ public record ComplexityWords(Function<Growth, String> growth) {
         String others = listed(statement.others());
         return switch (statement.outcome()) {
             case CONFIRMED ->
-                    others.isEmpty()
-                            ? "It fits the measurements."
-                            : "It fits the measurements, and so does " + others + ".";
+                others.isEmpty()
+                        ? "It fits the measurements."
+                        : "It fits the measurements, and so does " + others + ".";
             case REFUTED ->
-                    others.isEmpty()
-                            ? "It doesn't fit the measurements."
-                            : read(statement)
-                                    .orElse("The measurements look more like " + others + ".");
+                others.isEmpty()
+                        ? "It doesn't fit the measurements."
+                        : read(statement).orElse("The measurements look more like " + others + ".");
             case NOT_CLEAR ->
-                    others.isEmpty()
-                            ? "The measurements neither confirm it nor rule it out."
-                            : "It fits the measurements, but they can't tell it from "
-                                    + others
-                                    + ".";
+                others.isEmpty()
+                        ? "The measurements neither confirm it nor rule it out."
+                        : "It fits the measurements, but they can't tell it from " + others + ".";
         };
     }
 
@@ -80,13 +72,10 @@ public record ComplexityWords(Function<Growth, String> growth) {
         if (statement.stated() == Growth.LINEAR && instead == Growth.LINEARITHMIC) {
             return Optional.of("Your code sorts its input, which takes " + o(instead) + ".");
         }
-        boolean less =
-                statement.stated() == Growth.LINEARITHMIC && instead == Growth.LINEAR
-                        || statement.stated() == Growth.QUADRATIC_LOG
-                                && instead == Growth.QUADRATIC;
+        boolean less = statement.stated() == Growth.LINEARITHMIC && instead == Growth.LINEAR
+                || statement.stated() == Growth.QUADRATIC_LOG && instead == Growth.QUADRATIC;
         return less
-                ? Optional.of(
-                        "Nothing in your code adds a factor of log n: it takes " + o(instead) + ".")
+                ? Optional.of("Nothing in your code adds a factor of log n: it takes " + o(instead) + ".")
                 : Optional.empty();
     }
 
@@ -108,8 +97,7 @@ public record ComplexityWords(Function<Growth, String> growth) {
         MeasuredMemory.Amount last = extra.amounts().getLast();
         return String.format(
                 Locale.ROOT,
-                "For n = %,d, your code %s %s, including the answer but not the input or the call"
-                        + " stack.",
+                "For n = %,d, your code %s %s, including the answer but not the input or the call" + " stack.",
                 last.size(),
                 extra.kind() == MeasuredMemory.Kind.HELD ? "uses" : "allocates",
                 Words.bytes(last.bytes()));

@@ -28,16 +28,12 @@ public final class Edits {
         }
         int tail = 0;
         while (tail < shorter - head
-                && before.get(before.size() - 1 - tail)
-                        .equals(after.get(after.size() - 1 - tail))) {
+                && before.get(before.size() - 1 - tail).equals(after.get(after.size() - 1 - tail))) {
             tail++;
         }
         List<Edit<T>> edits = new ArrayList<>();
         all(edits, Kind.SAME, before.subList(0, head));
-        middle(
-                edits,
-                before.subList(head, before.size() - tail),
-                after.subList(head, after.size() - tail));
+        middle(edits, before.subList(head, before.size() - tail), after.subList(head, after.size() - tail));
         all(edits, Kind.SAME, before.subList(before.size() - tail, before.size()));
         return edits;
     }
@@ -55,10 +51,9 @@ public final class Edits {
         int[][] common = new int[before.size() + 1][after.size() + 1];
         for (int i = before.size() - 1; i >= 0; i--) {
             for (int j = after.size() - 1; j >= 0; j--) {
-                common[i][j] =
-                        before.get(i).equals(after.get(j))
-                                ? common[i + 1][j + 1] + 1
-                                : Math.max(common[i + 1][j], common[i][j + 1]);
+                common[i][j] = before.get(i).equals(after.get(j))
+                        ? common[i + 1][j + 1] + 1
+                        : Math.max(common[i + 1][j], common[i][j + 1]);
             }
         }
         int i = 0;

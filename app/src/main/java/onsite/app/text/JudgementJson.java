@@ -53,8 +53,7 @@ public record JudgementJson(
 
     /// The cases of the judgements that are still in use, as JSON. They are most of a judgement,
     /// which is stored and sent once with its verdict, and again with its explanation.
-    private static final Map<List<CaseResult>, String> CASES =
-            Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<List<CaseResult>, String> CASES = Collections.synchronizedMap(new WeakHashMap<>());
 
     record Tests(int passed, int total) {}
 
@@ -104,8 +103,7 @@ public record JudgementJson(
     }
 
     private static ObjectNode printable(Judged judgement) {
-        return tree(judgement, List.of())
-                .putRawValue("cases", new RawValue(casesText(judgement.cases())));
+        return tree(judgement, List.of()).putRawValue("cases", new RawValue(casesText(judgement.cases())));
     }
 
     static String casesText(List<CaseResult> cases) {
@@ -123,28 +121,21 @@ public record JudgementJson(
 
     private static ObjectNode tree(Judged judgement, List<CaseResult> cases) {
         Timings timings = judgement.timings();
-        String printed =
-                judgement.cases().stream().map(CaseResult::printed).collect(Collectors.joining());
-        return RecordJson.tree(
-                new JudgementJson(
-                        judgement.verdict(),
-                        judgement.language(),
-                        judgement.exercise().shortText(),
-                        new Tests(judgement.testsPassed(), judgement.testsTotal()),
-                        judgement.failure(),
-                        judgement.followUp(),
-                        judgement.complexity().map(ComplexityJson::of),
-                        new Millis(
-                                Millis.of(timings.compile()),
-                                Millis.of(timings.run()),
-                                Millis.of(timings.total())),
-                        judgement.memoryBytesMax(),
-                        judgement.sandbox(),
-                        cases,
-                        judgement.diagnostics(),
-                        printed.length() <= PRINTED_MAX
-                                ? printed
-                                : printed.substring(0, PRINTED_MAX) + "…"));
+        String printed = judgement.cases().stream().map(CaseResult::printed).collect(Collectors.joining());
+        return RecordJson.tree(new JudgementJson(
+                judgement.verdict(),
+                judgement.language(),
+                judgement.exercise().shortText(),
+                new Tests(judgement.testsPassed(), judgement.testsTotal()),
+                judgement.failure(),
+                judgement.followUp(),
+                judgement.complexity().map(ComplexityJson::of),
+                new Millis(Millis.of(timings.compile()), Millis.of(timings.run()), Millis.of(timings.total())),
+                judgement.memoryBytesMax(),
+                judgement.sandbox(),
+                cases,
+                judgement.diagnostics(),
+                printed.length() <= PRINTED_MAX ? printed : printed.substring(0, PRINTED_MAX) + "…"));
     }
 
     /// Reads what [#write(Judged)] wrote of a judgement by Onsite.

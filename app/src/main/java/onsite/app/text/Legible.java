@@ -10,8 +10,9 @@ public final class Legible {
 
     /// The same text; ends of lines and tabs stay.
     public static String of(String text) {
-        int[] points =
-                text.codePoints().map(point -> isShown(point) ? point : REPLACEMENT).toArray();
+        int[] points = text.codePoints()
+                .map(point -> isShown(point) ? point : REPLACEMENT)
+                .toArray();
         return new String(points, 0, points.length);
     }
 

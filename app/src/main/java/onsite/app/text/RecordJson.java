@@ -58,20 +58,19 @@ public final class RecordJson {
 
     private static final int EXERCISES_MAX = 20_000;
 
-    private static final ObjectMapper MAPPER =
-            JsonMapper.builder()
-                    .annotationIntrospector(new Ids())
-                    .addModule(new Jdk8Module())
-                    .addModule(scalars())
-                    .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
-                    .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-                    .addMixIn(Counterexample.class, JudgementJson.Counterexample.class)
-                    .addMixIn(MeasuredMemory.class, JudgementJson.Memory.class)
-                    .addMixIn(MeasuredMemory.Amount.class, JudgementJson.Amount.class)
-                    .build();
+    private static final ObjectMapper MAPPER = JsonMapper.builder()
+            .annotationIntrospector(new Ids())
+            .addModule(new Jdk8Module())
+            .addModule(scalars())
+            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .addMixIn(Counterexample.class, JudgementJson.Counterexample.class)
+            .addMixIn(MeasuredMemory.class, JudgementJson.Memory.class)
+            .addMixIn(MeasuredMemory.Amount.class, JudgementJson.Amount.class)
+            .build();
 
     private RecordJson() {}
 
@@ -97,26 +96,23 @@ public final class RecordJson {
     ///
     /// @throws IllegalArgumentException if the record refuses it; the message says why
     public static <T> T read(JsonNode json, Class<T> type) {
-        return read(() ->
-                MAPPER.readerFor(type)
-                        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                        .readValue(json));
+        return read(() -> MAPPER.readerFor(type)
+                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .readValue(json));
     }
 
     /// The same, from text.
     static <T> T readKnown(String json, Class<T> type) {
-        return read(() ->
-                MAPPER.readerFor(type)
-                        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                        .readValue(json));
+        return read(() -> MAPPER.readerFor(type)
+                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .readValue(json));
     }
 
     /// The same, from the value that begins at the parser's token.
     static <T> T readKnown(JsonParser json, Class<T> type) {
-        return read(() ->
-                MAPPER.readerFor(type)
-                        .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                        .readValue(json));
+        return read(() -> MAPPER.readerFor(type)
+                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .readValue(json));
     }
 
     private interface Reading<T> {
@@ -141,20 +137,20 @@ public final class RecordJson {
         }
         List<JsonMappingException.Reference> path =
                 e instanceof JsonMappingException mapping ? mapping.getPath() : List.of();
-        String name =
-                path.stream()
-                        .map(JsonMappingException.Reference::getFieldName)
-                        .filter(Objects::nonNull)
-                        .reduce("body", (_, last) -> last);
+        String name = path.stream()
+                .map(JsonMappingException.Reference::getFieldName)
+                .filter(Objects::nonNull)
+                .reduce("body", (_, last) -> last);
         return switch (cause) {
-            case InvalidFormatException wrong when wrong.getTargetType().isEnum() ->
-                    "'%s' must be one of %s, not %s"
-                            .formatted(
-                                    name,
-                                    Stream.of(wrong.getTargetType().getEnumConstants())
-                                            .map(each -> id((Enum<?>) each))
-                                            .collect(Collectors.joining(", ")),
-                                    Legible.quoted(wrong.getValue()));
+            case InvalidFormatException wrong
+            when wrong.getTargetType().isEnum() ->
+                "'%s' must be one of %s, not %s"
+                        .formatted(
+                                name,
+                                Stream.of(wrong.getTargetType().getEnumConstants())
+                                        .map(each -> id((Enum<?>) each))
+                                        .collect(Collectors.joining(", ")),
+                                Legible.quoted(wrong.getValue()));
             case UnrecognizedPropertyException _ -> "there is no field " + Legible.quoted(name);
             case JsonProcessingException _ -> "'" + name + "' is missing or has another type";
             default -> String.valueOf(cause.getMessage());
@@ -166,8 +162,7 @@ public final class RecordJson {
         private static final long serialVersionUID = 1;
 
         @Override
-        public String[] findEnumValues(
-                MapperConfig<?> config, AnnotatedClass type, Enum<?>[] values, String[] names) {
+        public String[] findEnumValues(MapperConfig<?> config, AnnotatedClass type, Enum<?>[] values, String[] names) {
             Arrays.setAll(names, i -> id(values[i]));
             return names;
         }
@@ -225,15 +220,8 @@ public final class RecordJson {
     }
 
     private static <T> void text(
-            SimpleModule module,
-            Class<T> type,
-            Function<T, String> write,
-            Function<String, T> read) {
-        add(
-                module,
-                type,
-                (value, json) -> json.writeString(write.apply(value)),
-                json -> read.apply(json.getText()));
+            SimpleModule module, Class<T> type, Function<T, String> write, Function<String, T> read) {
+        add(module, type, (value, json) -> json.writeString(write.apply(value)), json -> read.apply(json.getText()));
     }
 
     private static <T> void millis(
@@ -253,29 +241,22 @@ public final class RecordJson {
         T read(JsonParser json) throws IOException;
     }
 
-    private static <T> void add(
-            SimpleModule module, Class<T> type, Writer<T> writer, Reader<T> reader) {
-        module.addSerializer(
-                type,
-                new StdScalarSerializer<>(type) {
-                    @Override
-                    public void serialize(T value, JsonGenerator json, SerializerProvider context)
-                            throws IOException {
-                        writer.write(value, json);
-                    }
-                });
-        module.addDeserializer(
-                type,
-                new StdScalarDeserializer<T>(type) {
-                    @Override
-                    public T deserialize(JsonParser json, DeserializationContext context)
-                            throws IOException {
-                        try {
-                            return reader.read(json);
-                        } catch (IllegalArgumentException | DateTimeException e) {
-                            throw JsonMappingException.from(json, e.getMessage(), e);
-                        }
-                    }
-                });
+    private static <T> void add(SimpleModule module, Class<T> type, Writer<T> writer, Reader<T> reader) {
+        module.addSerializer(type, new StdScalarSerializer<>(type) {
+            @Override
+            public void serialize(T value, JsonGenerator json, SerializerProvider context) throws IOException {
+                writer.write(value, json);
+            }
+        });
+        module.addDeserializer(type, new StdScalarDeserializer<T>(type) {
+            @Override
+            public T deserialize(JsonParser json, DeserializationContext context) throws IOException {
+                try {
+                    return reader.read(json);
+                } catch (IllegalArgumentException | DateTimeException e) {
+                    throw JsonMappingException.from(json, e.getMessage(), e);
+                }
+            }
+        });
     }
 }

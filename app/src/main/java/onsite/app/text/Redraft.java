@@ -10,8 +10,7 @@ import onsite.app.text.Edits.Edit;
 /// Keeps somebody's edits when the draft that they started from is written again: a three-way
 /// merge, word by word.
 public final class Redraft {
-    private static final Pattern WORD =
-            Pattern.compile("[\\p{L}\\p{N}]+(?:[.,][0-9]+\\p{L}?)*|\\X");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+(?:[.,][0-9]+\\p{L}?)*|\\X");
 
     private Redraft() {}
 
@@ -50,11 +49,7 @@ public final class Redraft {
             if (edit.kind() != Edits.Kind.SAME) {
                 boolean continues = !changes.isEmpty() && changes.getLast().to() == at;
                 Change open = continues ? changes.removeLast() : new Change(at, at, "");
-                changes.add(
-                        new Change(
-                                open.from(),
-                                next,
-                                open.text() + (next == at ? edit.element() : "")));
+                changes.add(new Change(open.from(), next, open.text() + (next == at ? edit.element() : "")));
             }
             at = next;
         }

@@ -22,14 +22,11 @@ public final class Text {
     /// Cuts a line that is too long, with an ellipsis. Control characters, which could move the
     /// cursor, change colors or turn the direction of what follows, are shown as a question mark.
     public static String cut(String line, int width) {
-        int[] points =
-                line.codePoints()
-                        .map(point -> point == '\t' ? ' ' : point)
-                        .map(point -> isControl(point) ? '?' : point)
-                        .toArray();
-        return points.length <= width
-                ? new String(points, 0, points.length)
-                : new String(points, 0, width - 1) + "…";
+        int[] points = line.codePoints()
+                .map(point -> point == '\t' ? ' ' : point)
+                .map(point -> isControl(point) ? '?' : point)
+                .toArray();
+        return points.length <= width ? new String(points, 0, points.length) : new String(points, 0, width - 1) + "…";
     }
 
     /// Whether it is no character to be seen but tells how others are shown: a control character,

@@ -52,9 +52,7 @@ public final class Words {
     }
 
     public static String seconds(java.time.Duration duration) {
-        return duration.toMillis() % 1000 == 0
-                ? duration.toSeconds() + " s"
-                : duration.toMillis() + " ms";
+        return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + " s" : duration.toMillis() + " ms";
     }
 
     public static String count(int n, String one, String many) {
@@ -63,9 +61,7 @@ public final class Words {
 
     /// With a capital letter at its start.
     public static String capital(String text) {
-        return text.isEmpty()
-                ? text
-                : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+        return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
     public static String growth(Growth growth) {
@@ -77,9 +73,7 @@ public final class Words {
     /// @param means what a problem's n counts; if it's empty, so is the result
     public static String aboutN(String means) {
         boolean isNumber = means.startsWith("length ") || means.equals("target");
-        return means.isEmpty()
-                ? ""
-                : " Here, n is the " + (isNumber ? "" : "number of ") + means + ".";
+        return means.isEmpty() ? "" : " Here, n is the " + (isNumber ? "" : "number of ") + means + ".";
     }
 
     /// `n²` for `n^2`.

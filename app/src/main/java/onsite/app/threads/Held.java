@@ -65,15 +65,13 @@ record Held(String thread, int from, int to, String words, String why, boolean h
             } else if (earlier.writes(variable) || earlier.reads(variable) && other.isEmpty()) {
                 return Optional.empty();
             } else if (earlier.reads(variable)) {
-                return Optional.of(
-                        new Held(
-                                thread,
-                                earlier.turn(),
-                                write.turn(),
-                                "still has " + earlier.step().value(),
-                                "%s overwrites what %s wrote, because it still has the old value."
-                                        .formatted(thread, other),
-                                false));
+                return Optional.of(new Held(
+                        thread,
+                        earlier.turn(),
+                        write.turn(),
+                        "still has " + earlier.step().value(),
+                        "%s overwrites what %s wrote, because it still has the old value.".formatted(thread, other),
+                        false));
             }
         }
         return Optional.empty();
@@ -85,25 +83,14 @@ record Held(String thread, int from, int to, String words, String why, boolean h
         for (Stuck waiting : stuck) {
             String lock = waiting.lock();
             List<String> taking =
-                    List.of(
-                            "locks " + lock,
-                            "calls " + lock + ".lock()",
-                            "gets true from " + lock + ".tryLock()");
+                    List.of("locks " + lock, "calls " + lock + ".lock()", "gets true from " + lock + ".tryLock()");
             placed(turns).reversed().stream()
                     .filter(placed -> placed.step().thread().equals(waiting.holder()))
-                    .filter(placed ->
-                            taking.contains(placed.step().what())
-                                    || lock.equals(THIS) && placed.step().what().equals("locks"))
+                    .filter(placed -> taking.contains(placed.step().what())
+                            || lock.equals(THIS) && placed.step().what().equals("locks"))
                     .findFirst()
-                    .ifPresent(placed ->
-                            held.add(
-                                    new Held(
-                                            waiting.holder(),
-                                            placed.turn(),
-                                            turns.size(),
-                                            "still holds " + name(lock),
-                                            "",
-                                            false)));
+                    .ifPresent(placed -> held.add(new Held(
+                            waiting.holder(), placed.turn(), turns.size(), "still holds " + name(lock), "", false)));
         }
         return held;
     }
@@ -115,19 +102,18 @@ record Held(String thread, int from, int to, String words, String why, boolean h
         for (int i = 0; i < steps.size(); i++) {
             Placed wait = steps.get(i);
             if (wait.step().what().equals("waits")) {
-                Optional<Integer> next =
-                        steps.subList(i + 1, steps.size()).stream()
-                                .filter(later -> later.step().thread().equals(wait.step().thread()))
-                                .map(Placed::turn)
-                                .findFirst();
-                held.add(
-                        new Held(
-                                wait.step().thread(),
-                                wait.turn(),
-                                next.orElse(turns.size()),
-                                "still waits",
-                                "",
-                                next.isPresent()));
+                Optional<Integer> next = steps.subList(i + 1, steps.size()).stream()
+                        .filter(later ->
+                                later.step().thread().equals(wait.step().thread()))
+                        .map(Placed::turn)
+                        .findFirst();
+                held.add(new Held(
+                        wait.step().thread(),
+                        wait.turn(),
+                        next.orElse(turns.size()),
+                        "still waits",
+                        "",
+                        next.isPresent()));
             }
         }
         return held;

@@ -56,14 +56,9 @@ public final class KataExercises implements Feature {
     private static final String WAITING = "Waiting for a condition";
     private static final String STUCK = "Deadlock, livelock and starvation";
     private static final String POOLS = "Thread pools and cancellation";
-    private static final Listing LISTING =
-            Listing.of(
-                            "Threads",
-                            20,
-                            "/practice/kata",
-                            "Two clicks at once. Why does it only count one?")
-                    .inChapters(
-                            KataExercises::chapter, List.of(SHARING, TURNS, WAITING, STUCK, POOLS));
+    private static final Listing LISTING = Listing.of(
+                    "Threads", 20, "/practice/kata", "Two clicks at once. Why does it only count one?")
+            .inChapters(KataExercises::chapter, List.of(SHARING, TURNS, WAITING, STUCK, POOLS));
 
     @Override
     public Shelf shelf(Content content, Journal journal) {
@@ -89,13 +84,8 @@ public final class KataExercises implements Feature {
         var checks = new ArrayList<ExerciseCheck>();
         for (Kata kata : read.katas().values()) {
             var id = new ExerciseId(KIND, kata.slug());
-            checks.add(
-                    ExerciseCheck.of(
-                            id,
-                            content.root(),
-                            "threads",
-                            getClass(),
-                            depth -> found(content, kata, shared, depth)));
+            checks.add(ExerciseCheck.of(
+                    id, content.root(), "threads", getClass(), depth -> found(content, kata, shared, depth)));
         }
         ExerciseCheck.unreadable("threads", read.diagnostics()).ifPresent(checks::add);
         return checks;
@@ -119,7 +109,8 @@ public final class KataExercises implements Feature {
                 read.katas(),
                 read.katas().values().stream()
                         .sorted(Comparator.comparing(Kata::difficulty).thenComparing(Kata::name))
-                        .map(kata -> exercise(kata).with(teaser(content, kata.slug()).teaser()))
+                        .map(kata ->
+                                exercise(kata).with(teaser(content, kata.slug()).teaser()))
                         .toList());
     }
 

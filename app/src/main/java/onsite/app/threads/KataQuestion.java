@@ -20,29 +20,24 @@ import onsite.listening.questions.Understanding;
 /// @param typed empty until somebody asks
 public record KataQuestion(String address, String typed, Html answer) {
     static KataQuestion of(Understanding understanding, Kata kata, String typed) {
-        String address =
-                Exercises.address(new ExerciseId(KataExercises.KIND, kata.slug()))
-                        + "/ask?language="
-                        + kata.language().id();
+        String address = Exercises.address(new ExerciseId(KataExercises.KIND, kata.slug()))
+                + "/ask?language="
+                + kata.language().id();
         if (typed.isEmpty()) {
             return new KataQuestion(address, typed, Html.NONE);
         }
         Map<Integer, Question> quotes = Quotes.of(Statement.withComments(kata));
         Meant meant = understanding.meant(typed, quotes);
-        List<Question> found =
-                meant.questions().stream()
-                        .map(number -> Objects.requireNonNull(quotes.get(number)))
-                        .toList();
-        String answer =
-                found.isEmpty()
-                        ? "I found nothing about that in the statement."
-                        : meant.sure()
-                                ? found.getFirst().answer()
-                                : found.stream()
-                                        .map(quote -> "\n- " + quote.question())
-                                        .collect(
-                                                Collectors.joining(
-                                                        "", "This comes closest:\n", ""));
+        List<Question> found = meant.questions().stream()
+                .map(number -> Objects.requireNonNull(quotes.get(number)))
+                .toList();
+        String answer = found.isEmpty()
+                ? "I found nothing about that in the statement."
+                : meant.sure()
+                        ? found.getFirst().answer()
+                        : found.stream()
+                                .map(quote -> "\n- " + quote.question())
+                                .collect(Collectors.joining("", "This comes closest:\n", ""));
         return new KataQuestion(address, typed, Markdown.render(answer));
     }
 }

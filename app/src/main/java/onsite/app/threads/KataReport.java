@@ -39,11 +39,7 @@ public record KataReport(
     }
 
     /// @param next asked only after a success
-    static KataReport of(
-            StoredSubmission stored,
-            String address,
-            boolean awaited,
-            Supplier<Optional<NextStep>> next) {
+    static KataReport of(StoredSubmission stored, String address, boolean awaited, Supplier<Optional<NextStep>> next) {
         Optional<Judgement> judged = stored.judgement();
         Verdict verdict = judged.map(Judgement::verdict).orElse(Verdict.JUDGE_ERROR);
         Optional<Failure> failure = judged.flatMap(Judgement::failure);

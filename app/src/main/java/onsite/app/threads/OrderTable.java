@@ -27,12 +27,7 @@ import onsite.explorer.Kata;
 /// @param promise of the statement that is broken; may be empty
 /// @param variable whose value has a column of its own; may be empty
 public record OrderTable(
-        String about,
-        String why,
-        String promise,
-        List<Column> columns,
-        String variable,
-        List<Turn> turns) {
+        String about, String why, String promise, List<Column> columns, String variable, List<Turn> turns) {
     /// How many characters fit above the last column.
     private static final int VARIABLE_MAX = 9;
 
@@ -60,11 +55,10 @@ public record OrderTable(
     /// The order that a kata's failure names; empty if it names none.
     public static Optional<OrderTable> of(Failure failure) {
         return Interleaving.read(failure)
-                .map(found ->
-                        of(
-                                found,
-                                failure.test(),
-                                account(found).map(Account::happened).orElse(failure.message())));
+                .map(found -> of(
+                        found,
+                        failure.test(),
+                        account(found).map(Account::happened).orElse(failure.message())));
     }
 
     private static Optional<Account> account(Interleaving order) {
@@ -97,38 +91,34 @@ public record OrderTable(
                 }
                 turns.getLast().add(step);
             }
-            List<String> running =
-                    Stream.concat(
-                                    steps.stream().map(Step::thread),
-                                    order.stuck().stream().map(Stuck::thread))
-                            .toList();
+            List<String> running = Stream.concat(
+                            steps.stream().map(Step::thread),
+                            order.stuck().stream().map(Stuck::thread))
+                    .toList();
             order.threads().stream()
                     .map(Interleaving.Actor::name)
                     .filter(thread -> running.contains(thread) || isCallOf(thread))
                     .forEach(threads::add);
             threads.addAll(running);
-            List<String> variables =
-                    steps.stream()
-                            .map(Step::variable)
-                            .filter(each -> !each.isEmpty())
-                            .distinct()
-                            .toList();
+            List<String> variables = steps.stream()
+                    .map(Step::variable)
+                    .filter(each -> !each.isEmpty())
+                    .distinct()
+                    .toList();
             boolean fits = variables.size() == 1 && variables.getFirst().length() <= VARIABLE_MAX;
             this.variable = fits ? variables.getFirst() : "";
             this.values = losesUpdate ? Held.values(turns) : List.of();
-            this.held =
-                    Stream.of(values, Held.locks(turns, order.stuck()), Held.waits(turns))
-                            .flatMap(List::stream)
-                            .toList();
+            this.held = Stream.of(values, Held.locks(turns, order.stuck()), Held.waits(turns))
+                    .flatMap(List::stream)
+                    .toList();
         }
 
         /// The calls that come afterwards matter only if others still run, such as the workers of a
         /// pool that closes too early.
         private static List<Step> untilAfterwards(List<Step> steps) {
-            List<Step> before =
-                    steps.stream()
-                            .filter(step -> !step.thread().equals(Kata.Program.AFTERWARDS))
-                            .toList();
+            List<Step> before = steps.stream()
+                    .filter(step -> !step.thread().equals(Kata.Program.AFTERWARDS))
+                    .toList();
             return steps.subList(0, before.size()).equals(before) ? before : steps;
         }
 
@@ -143,23 +133,18 @@ public record OrderTable(
             for (int i = 0; i < turns.size(); i++) {
                 int turn = i;
                 for (Step step : turns.get(i)) {
-                    boolean tells = step.variable().equals(variable) && !step.what().contains(OLD);
+                    boolean tells =
+                            step.variable().equals(variable) && !step.what().contains(OLD);
                     value = tells ? step.value() : value;
                 }
                 String running = turns.get(i).getFirst().thread();
-                rows.add(
-                        new Turn(
-                                threads.stream()
-                                        .map(thread ->
-                                                cell(
-                                                        thread,
-                                                        turn,
-                                                        thread.equals(running)
-                                                                ? lines(turns.get(turn))
-                                                                : List.of()))
-                                        .toList(),
-                                value,
-                                values.stream().anyMatch(each -> each.to() == turn)));
+                rows.add(new Turn(
+                        threads.stream()
+                                .map(thread ->
+                                        cell(thread, turn, thread.equals(running) ? lines(turns.get(turn)) : List.of()))
+                                .toList(),
+                        value,
+                        values.stream().anyMatch(each -> each.to() == turn)));
             }
             rows.add(new Turn(ending(), "", false));
             return new OrderTable(
@@ -167,9 +152,7 @@ public record OrderTable(
                     values.stream()
                             .map(Held::why)
                             .findFirst()
-                            .or(() ->
-                                    account(order)
-                                            .map(each -> (sentence + " " + each.should()).strip()))
+                            .or(() -> account(order).map(each -> (sentence + " " + each.should()).strip()))
                             .orElse(""),
                     account(order).map(Account::promise).orElse(""),
                     threads.stream().map(this::column).toList(),
@@ -187,10 +170,9 @@ public record OrderTable(
         }
 
         private Cell cell(String thread, int turn, List<Line> lines) {
-            Optional<Held> covering =
-                    held.stream()
-                            .filter(each -> each.thread().equals(thread) && each.covers(turn))
-                            .min(Comparator.comparing(Held::harmless));
+            Optional<Held> covering = held.stream()
+                    .filter(each -> each.thread().equals(thread) && each.covers(turn))
+                    .min(Comparator.comparing(Held::harmless));
             return new Cell(
                     lines,
                     lines.isEmpty() ? covering.map(Held::words).orElse("") : "",
@@ -207,9 +189,7 @@ public record OrderTable(
             var lines = new ArrayList<Line>();
             for (Step step : turn) {
                 String what = what(step);
-                if (!lines.isEmpty()
-                        && step.line() > 0
-                        && lines.getLast().number() == step.line()) {
+                if (!lines.isEmpty() && step.line() > 0 && lines.getLast().number() == step.line()) {
                     Line same = lines.removeLast();
                     lines.add(new Line(same.number(), same.code(), same.words() + ", " + what));
                 } else {
@@ -224,9 +204,7 @@ public record OrderTable(
             Matcher got = GOT.matcher(step.what());
             return got.matches() && step.code().contains(got.group(2) + "(")
                     ? got.group(1)
-                    : variable.isEmpty()
-                            ? step.what()
-                            : step.what().replace(" " + variable + ": ", " ");
+                    : variable.isEmpty() ? step.what() : step.what().replace(" " + variable + ": ", " ");
         }
 
         private static Line line(int number, String code, String what) {
@@ -238,25 +216,24 @@ public record OrderTable(
 
         private List<Cell> ending() {
             if (order.stuck().isEmpty()) {
-                Optional<String> caller = threads.stream().filter(this::isCallOf).findFirst();
+                Optional<String> caller =
+                        threads.stream().filter(this::isCallOf).findFirst();
                 return caller.isEmpty()
                         ? List.of(said(sentence))
                         : threads.stream()
-                                .map(thread ->
-                                        thread.equals(caller.get())
-                                                ? said(sentence.substring(thread.length() + 3))
-                                                : new Cell(List.of(), "", ""))
+                                .map(thread -> thread.equals(caller.get())
+                                        ? said(sentence.substring(thread.length() + 3))
+                                        : new Cell(List.of(), "", ""))
                                 .toList();
             }
             return threads.stream()
-                    .map(thread ->
-                            cell(
-                                    thread,
-                                    turns.size(),
-                                    order.stuck().stream()
-                                            .filter(each -> each.thread().equals(thread))
-                                            .map(Making::waiting)
-                                            .toList()))
+                    .map(thread -> cell(
+                            thread,
+                            turns.size(),
+                            order.stuck().stream()
+                                    .filter(each -> each.thread().equals(thread))
+                                    .map(Making::waiting)
+                                    .toList()))
                     .toList();
         }
 
@@ -265,11 +242,9 @@ public record OrderTable(
         }
 
         private static Line waiting(Stuck stuck) {
-            String what =
-                    stuck.holder().isEmpty()
-                            ? "waits forever"
-                            : "waits for %s, which %s holds"
-                                    .formatted(Held.name(stuck.lock()), stuck.holder());
+            String what = stuck.holder().isEmpty()
+                    ? "waits forever"
+                    : "waits for %s, which %s holds".formatted(Held.name(stuck.lock()), stuck.holder());
             return line(stuck.line(), stuck.code(), what);
         }
     }
@@ -277,22 +252,17 @@ public record OrderTable(
     /// The lines to blame, each with what it did: those at both ends of a red line, and where the
     /// order ends.
     public List<Line> culprits() {
-        List<Line> all =
-                turns.stream()
-                        .flatMap(turn -> turn.cells().stream())
-                        .flatMap(cell -> cell.lines().stream())
-                        .filter(line -> line.number() > 0)
-                        .toList();
-        Stream<Line> marked =
-                turns.stream()
-                        .flatMap(turn -> turn.cells().stream())
-                        .filter(cell -> cell.mark().equals("from") || cell.mark().equals("to"))
-                        .flatMap(cell ->
-                                (cell.mark().equals("from")
-                                                ? cell.lines().reversed()
-                                                : cell.lines())
-                                        .stream().limit(1))
-                        .filter(line -> line.number() > 0);
+        List<Line> all = turns.stream()
+                .flatMap(turn -> turn.cells().stream())
+                .flatMap(cell -> cell.lines().stream())
+                .filter(line -> line.number() > 0)
+                .toList();
+        Stream<Line> marked = turns.stream()
+                .flatMap(turn -> turn.cells().stream())
+                .filter(cell -> cell.mark().equals("from") || cell.mark().equals("to"))
+                .flatMap(cell -> (cell.mark().equals("from") ? cell.lines().reversed() : cell.lines())
+                        .stream().limit(1))
+                .filter(line -> line.number() > 0);
         Map<Integer, Line> culprits = new TreeMap<>();
         Stream.concat(marked, all.reversed().stream().limit(1))
                 .forEach(line -> culprits.putIfAbsent(line.number(), line));

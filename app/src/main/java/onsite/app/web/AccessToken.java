@@ -51,17 +51,14 @@ public final class AccessToken {
             Files.writeString(unfinished, token.text + "\n");
             Files.move(unfinished, home.directory().resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            LoggerFactory.getLogger(AccessToken.class)
-                    .warn("the token can't be stored: {}", e.getMessage());
+            LoggerFactory.getLogger(AccessToken.class).warn("the token can't be stored: {}", e.getMessage());
         }
         return token;
     }
 
     boolean matches(@Nullable String given) {
         return given != null
-                && MessageDigest.isEqual(
-                        text.getBytes(StandardCharsets.UTF_8),
-                        given.getBytes(StandardCharsets.UTF_8));
+                && MessageDigest.isEqual(text.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
     }
 
     String text() {

@@ -24,8 +24,7 @@ record Accounts(Path tables, Runnable pause) {
     static final Accounts OF_THIS_MACHINE = new Accounts(Path.of("/proc/net"));
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
-    private static final InetSocketAddress NOBODY =
-            new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), 0);
+    private static final InetSocketAddress NOBODY = new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), 0);
     private static final int UID = 7;
     private static final int INODE = 9;
 
@@ -60,8 +59,7 @@ record Accounts(Path tables, Runnable pause) {
     }
 
     private Optional<String> account(String table, String ends) {
-        try (BufferedReader rows =
-                Files.newBufferedReader(tables.resolve(table), StandardCharsets.ISO_8859_1)) {
+        try (BufferedReader rows = Files.newBufferedReader(tables.resolve(table), StandardCharsets.ISO_8859_1)) {
             for (String row = rows.readLine(); row != null; row = rows.readLine()) {
                 if (row.contains(ends)) {
                     String[] columns = row.strip().split(" +");

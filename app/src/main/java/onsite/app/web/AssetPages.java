@@ -15,26 +15,17 @@ public final class AssetPages implements Routes {
     @Override
     public void addTo(RoutesConfig routes) {
         routes.get("/assets/{hash}/<path>", this::file, Access.ANYONE);
-        routes.get(
-                "/favicon.ico",
-                context -> context.redirect(latest.get().url("mark.svg")),
-                Access.ANYONE);
+        routes.get("/favicon.ico", context -> context.redirect(latest.get().url("mark.svg")), Access.ANYONE);
     }
 
     private void file(Context context) {
         Assets assets = latest.get();
         String tag = '"' + assets.hash() + '"';
         boolean current = context.pathParam("hash").equals(assets.hash());
-        Assets.Asset asset =
-                assets.find(context.pathParam("path"))
-                        .orElseThrow(() ->
-                                new Refusal(
-                                        404,
-                                        "Not found",
-                                        "There is no file at " + context.path() + "."));
+        Assets.Asset asset = assets.find(context.pathParam("path"))
+                .orElseThrow(() -> new Refusal(404, "Not found", "There is no file at " + context.path() + "."));
         // Under an old hash the newest file is given, but not to be kept.
-        context.header(
-                "Cache-Control", current ? "public, max-age=31536000, immutable" : "no-store");
+        context.header("Cache-Control", current ? "public, max-age=31536000, immutable" : "no-store");
         context.header("ETag", tag);
         if (current && tag.equals(context.header("If-None-Match"))) {
             context.status(304);

@@ -30,71 +30,69 @@ public final class Assets {
     private static final String JARS = "META-INF/resources";
 
     /// The shared parts come first, so that the others can adapt them.
-    private static final List<String> STYLES =
-            List.of(
-                    "onsite.css",
-                    "lists.css",
-                    "days.css",
-                    "editor.css",
-                    "labs.css",
-                    "interviews.css",
-                    "together.css",
-                    "design.css",
-                    "incident.css",
-                    "assisted.css",
-                    "speaking.css",
-                    "teaching.css",
-                    "career.css",
-                    "people.css");
+    private static final List<String> STYLES = List.of(
+            "onsite.css",
+            "lists.css",
+            "days.css",
+            "editor.css",
+            "labs.css",
+            "interviews.css",
+            "together.css",
+            "design.css",
+            "incident.css",
+            "assisted.css",
+            "speaking.css",
+            "teaching.css",
+            "career.css",
+            "people.css");
 
-    private static final List<String> SCRIPTS =
-            List.of(
-                    "early.js",
-                    "page.js",
-                    "list.js",
-                    "workbench.js",
-                    "files.js",
-                    "search.js",
-                    "submitting.js",
-                    "interview.js",
-                    "incident.js",
-                    "editor.js",
-                    "typing.js",
-                    "drafts.js",
-                    "versions.js",
-                    "panes.js",
-                    "judging.js",
-                    "highlight.js",
-                    "session.js",
-                    "interviewer.js",
-                    "live.js",
-                    "together.js",
-                    "shared-round.js",
-                    "review.js",
-                    "reviewing.js",
-                    "assisted.js",
-                    "breathing.js",
-                    "submission.js",
-                    "story.js",
-                    "system.js",
-                    "pattern.js",
-                    "write.js",
-                    "importing.js",
-                    "pasting.js",
-                    "unsaved.js",
-                    "speaking.js",
-                    "recorder.js",
-                    "microphone.js",
-                    "aloud.js",
-                    "heard.js",
-                    "rehearse.js");
-    private static final List<String> FILES =
-            Stream.of(STYLES, SCRIPTS, List.of("mark.svg")).flatMap(List::stream).toList();
-    private static final Map<String, String> TYPES =
-            Map.of(
-                    "js", "text/javascript; charset=utf-8",
-                    "css", "text/css; charset=utf-8",
-                    "svg", "image/svg+xml");
+    private static final List<String> SCRIPTS = List.of(
+            "early.js",
+            "page.js",
+            "list.js",
+            "workbench.js",
+            "files.js",
+            "search.js",
+            "submitting.js",
+            "interview.js",
+            "incident.js",
+            "editor.js",
+            "typing.js",
+            "drafts.js",
+            "versions.js",
+            "panes.js",
+            "judging.js",
+            "highlight.js",
+            "session.js",
+            "interviewer.js",
+            "live.js",
+            "together.js",
+            "shared-round.js",
+            "review.js",
+            "reviewing.js",
+            "assisted.js",
+            "breathing.js",
+            "submission.js",
+            "story.js",
+            "system.js",
+            "pattern.js",
+            "write.js",
+            "importing.js",
+            "pasting.js",
+            "unsaved.js",
+            "speaking.js",
+            "recorder.js",
+            "microphone.js",
+            "aloud.js",
+            "heard.js",
+            "rehearse.js");
+    private static final List<String> FILES = Stream.of(STYLES, SCRIPTS, List.of("mark.svg"))
+            .flatMap(List::stream)
+            .toList();
+    private static final Map<String, String> TYPES = Map.of(
+            "js", "text/javascript; charset=utf-8",
+            "css", "text/css; charset=utf-8",
+            "svg", "image/svg+xml");
 
     private final SortedMap<String, String> modules;
     private final String hash;
@@ -120,11 +118,7 @@ public final class Assets {
     public static Assets load() {
         SortedMap<String, String> modules = new TreeMap<>();
         try {
-            for (URL map :
-                    Collections.list(
-                            Assets.class
-                                    .getClassLoader()
-                                    .getResources("META-INF/importmap.json"))) {
+            for (URL map : Collections.list(Assets.class.getClassLoader().getResources("META-INF/importmap.json"))) {
                 try (InputStream in = map.openStream()) {
                     JsonNode imports = new JsonMapper().readTree(in).path("imports");
                     imports.properties()
@@ -193,17 +187,16 @@ public final class Assets {
                 imports.put(name, url(path.substring(1)));
             }
         });
-        return new Html(JsonNodeFactory.instance.objectNode().set("imports", imports).toString());
+        return new Html(
+                JsonNodeFactory.instance.objectNode().set("imports", imports).toString());
     }
 
     /// @param path after the hash, as [#url(String)] and [#importMap()] give it
     public Optional<Asset> find(String path) {
-        boolean module =
-                path.endsWith(".js")
-                        && !path.contains("..")
-                        && modules.values().stream()
-                                .anyMatch(folder ->
-                                        folder.endsWith("/") && ("/" + path).startsWith(folder));
+        boolean module = path.endsWith(".js")
+                && !path.contains("..")
+                && modules.values().stream()
+                        .anyMatch(folder -> folder.endsWith("/") && ("/" + path).startsWith(folder));
         if (!module && !FILES.contains(path)) {
             return Optional.empty();
         }

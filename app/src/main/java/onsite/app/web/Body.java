@@ -23,11 +23,10 @@ public final class Body {
     /// up to here, so that it hears why it was refused.
     private static final long DRAINED_MAX = 32L << 20;
 
-    private static final ObjectMapper JSON =
-            JsonMapper.builder()
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
 
     private Body() {}
 
@@ -62,8 +61,7 @@ public final class Body {
     public static String text(ObjectNode body, String name) {
         JsonNode field = body.path(name);
         if (!field.isTextual()) {
-            throw new Refusal(
-                    422, "Missing field", "The body needs a string in the field '" + name + "'.");
+            throw new Refusal(422, "Missing field", "The body needs a string in the field '" + name + "'.");
         }
         return field.textValue();
     }
@@ -71,7 +69,10 @@ public final class Body {
     private static String text(Context context, int bytesMax) {
         byte[] bytes = bytes(context, bytesMax);
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
         } catch (CharacterCodingException e) {
             throw new Refusal(400, "Not text", "The body is binary: send JSON in UTF-8.");
         }
@@ -89,8 +90,7 @@ public final class Body {
                 n = in.skip(bytesMax);
             }
         } catch (IOException e) {
-            throw new Refusal(
-                    400, "Broken request", "The connection closed before the whole body arrived.");
+            throw new Refusal(400, "Broken request", "The connection closed before the whole body arrived.");
         }
         throw new Refusal(
                 413,

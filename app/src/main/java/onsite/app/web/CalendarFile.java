@@ -34,19 +34,15 @@ public final class CalendarFile {
     /// Adds an event for a whole day, which doesn't block it.
     public void add(String id, LocalDate date, String summary, String description) {
         event(id, summary, description, false)
-                .setDateStart(
-                        new ICalDate(
-                                new DateTimeComponents(
-                                        date.getYear(), date.getMonthValue(), date.getDayOfMonth()),
-                                false));
+                .setDateStart(new ICalDate(
+                        new DateTimeComponents(date.getYear(), date.getMonthValue(), date.getDayOfMonth()), false));
     }
 
     /// Adds an event that takes an hour. It has no time zone, so a calendar shows the time that the
     /// candidate typed, whichever zone the server is in (RFC 5545 §3.3.5).
     ///
     /// @param busy whether it blocks that hour
-    public void add(
-            String id, LocalDateTime start, String summary, String description, boolean busy) {
+    public void add(String id, LocalDateTime start, String summary, String description, boolean busy) {
         VEvent event = event(id, summary, description, busy);
         event.setDateStart(Date.from(start.toInstant(ZoneOffset.UTC)));
         event.setDuration(Duration.builder().hours(1).build());

@@ -28,9 +28,7 @@ public record CodeDiff(List<Row> rows, int added, int removed) {
         boolean[] near = new boolean[edits.size()];
         for (int i = 0; i < edits.size(); i++) {
             if (edits.get(i).kind() != Edits.Kind.SAME) {
-                for (int j = Math.max(0, i - CONTEXT);
-                        j <= Math.min(edits.size() - 1, i + CONTEXT);
-                        j++) {
+                for (int j = Math.max(0, i - CONTEXT); j <= Math.min(edits.size() - 1, i + CONTEXT); j++) {
                     near[j] = true;
                 }
             }
@@ -55,13 +53,12 @@ public record CodeDiff(List<Row> rows, int added, int removed) {
             }
             fold(rows, folded);
             folded = 0;
-            rows.add(
-                    new Row(
-                            inOld && inNew ? "same" : inOld ? "removed" : "added",
-                            inOld ? String.valueOf(old) : "",
-                            inNew ? String.valueOf(now) : "",
-                            inOld && inNew ? " " : inOld ? "-" : "+",
-                            edit.element()));
+            rows.add(new Row(
+                    inOld && inNew ? "same" : inOld ? "removed" : "added",
+                    inOld ? String.valueOf(old) : "",
+                    inNew ? String.valueOf(now) : "",
+                    inOld && inNew ? " " : inOld ? "-" : "+",
+                    edit.element()));
         }
         if (!rows.isEmpty()) {
             fold(rows, folded);
@@ -71,13 +68,7 @@ public record CodeDiff(List<Row> rows, int added, int removed) {
 
     private static void fold(List<Row> rows, int lines) {
         if (lines > 0) {
-            rows.add(
-                    new Row(
-                            "gap",
-                            "",
-                            "",
-                            "…",
-                            Words.count(lines, "unchanged line", "unchanged lines")));
+            rows.add(new Row("gap", "", "", "…", Words.count(lines, "unchanged line", "unchanged lines")));
         }
     }
 }

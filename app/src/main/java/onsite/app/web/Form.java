@@ -89,8 +89,7 @@ public class Form {
     /// Empty if the field is.
     ///
     /// @param sentence what to say if the reader returns nothing
-    public final <T> Optional<T> read(
-            String field, Function<String, Optional<T>> reader, String sentence) {
+    public final <T> Optional<T> read(String field, Function<String, Optional<T>> reader, String sentence) {
         Optional<T> read = Optional.of(value(field)).filter(_ -> has(field)).flatMap(reader);
         if (read.isEmpty() && has(field)) {
             complain(field, sentence);

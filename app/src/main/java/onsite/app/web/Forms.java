@@ -18,15 +18,10 @@ public final class Forms {
 
     /// A page with some of its fields filled in; leaves out empty ones.
     public static String address(String page, Map<String, String> parameters) {
-        String query =
-                parameters.entrySet().stream()
-                        .filter(entry -> !entry.getValue().isEmpty())
-                        .map(entry ->
-                                entry.getKey()
-                                        + "="
-                                        + URLEncoder.encode(
-                                                entry.getValue(), StandardCharsets.UTF_8))
-                        .collect(Collectors.joining("&"));
+        String query = parameters.entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(entry -> entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&"));
         return query.isEmpty() ? page : page + "?" + query;
     }
 
@@ -34,8 +29,7 @@ public final class Forms {
     /// `web/choices.jte` replaces the text that it was about, unless that was edited too.
     ///
     /// @param charactersMax to cut them to
-    public static Map<String, String> typed(
-            Context context, List<String> names, int charactersMax) {
+    public static Map<String, String> typed(Context context, List<String> names, int charactersMax) {
         Map<String, String> fields = new HashMap<>();
         for (String name : names) {
             String text = sent(context, name);
@@ -81,14 +75,11 @@ public final class Forms {
     public static String text(Context context, String name, int charactersMax) {
         String value = field(context, name);
         if (value.isEmpty()) {
-            throw new Refusal(
-                    422, "Missing field", "The field '" + name + "' is empty: fill it in.");
+            throw new Refusal(422, "Missing field", "The field '" + name + "' is empty: fill it in.");
         }
         if (value.length() > charactersMax) {
             throw new Refusal(
-                    422,
-                    "Too long",
-                    "The field '" + name + "' takes up to " + charactersMax + " characters.");
+                    422, "Too long", "The field '" + name + "' takes up to " + charactersMax + " characters.");
         }
         return value;
     }
@@ -98,11 +89,8 @@ public final class Forms {
     /// @throws Refusal when it is missing or no rating
     public static Rating rating(Context context) {
         return Rating.of(whole(context, "rating"))
-                .orElseThrow(() ->
-                        new Refusal(
-                                422,
-                                "No such rating",
-                                "Choose 1 (again), 2 (hard), 3 (good) or 4 (easy)."));
+                .orElseThrow(
+                        () -> new Refusal(422, "No such rating", "Choose 1 (again), 2 (hard), 3 (good) or 4 (easy)."));
     }
 
     /// @throws Refusal when it is missing or no whole number
@@ -112,9 +100,7 @@ public final class Forms {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
             throw new Refusal(
-                    422,
-                    "Not a number",
-                    "The field '" + name + "' needs a whole number, not '" + text + "'.");
+                    422, "Not a number", "The field '" + name + "' needs a whole number, not '" + text + "'.");
         }
     }
 }

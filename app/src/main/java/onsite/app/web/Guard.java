@@ -45,8 +45,7 @@ public final class Guard {
 
     /// The nonce that inline scripts and styles of this answer must carry.
     public static String nonce(Context context) {
-        return Objects.requireNonNull(
-                context.<String>attribute(NONCE), "the guard runs before every route");
+        return Objects.requireNonNull(context.<String>attribute(NONCE), "the guard runs before every route");
     }
 
     void check(Context context) {
@@ -58,10 +57,7 @@ public final class Guard {
         if (READING.contains(context.req().getMethod().toUpperCase(Locale.ROOT))) {
             checkReader(context);
         } else {
-            checkOrigin(
-                    context.header("Sec-Fetch-Site"),
-                    context.header("Origin"),
-                    context.header("Host"));
+            checkOrigin(context.header("Sec-Fetch-Site"), context.header("Origin"), context.header("Host"));
         }
     }
 
@@ -69,8 +65,7 @@ public final class Guard {
     /// must come from where a change must come from.
     void checkUpgrade(Context context) {
         checkHost(context.header("Host"));
-        checkOrigin(
-                context.header("Sec-Fetch-Site"), context.header("Origin"), context.header("Host"));
+        checkOrigin(context.header("Sec-Fetch-Site"), context.header("Origin"), context.header("Host"));
     }
 
     private void protect(Context context) {
@@ -103,8 +98,7 @@ public final class Guard {
     public static void allowRecording(Context context) {
         context.header("Permissions-Policy", "camera=(), geolocation=(), microphone=(self)");
         context.header(
-                "Content-Security-Policy",
-                context.res().getHeader("Content-Security-Policy") + "; media-src blob:");
+                "Content-Security-Policy", context.res().getHeader("Content-Security-Policy") + "; media-src blob:");
     }
 
     private void checkHost(@Nullable String host) {
@@ -125,9 +119,8 @@ public final class Guard {
     /// script.
     private static void checkReader(Context context) {
         String site = context.header("Sec-Fetch-Site");
-        boolean page =
-                "navigate".equals(context.header("Sec-Fetch-Mode"))
-                        && "document".equals(context.header("Sec-Fetch-Dest"));
+        boolean page = "navigate".equals(context.header("Sec-Fetch-Mode"))
+                && "document".equals(context.header("Sec-Fetch-Dest"));
         if (site != null && !OWN_SITE.contains(site) && !page) {
             throw new Refusal(
                     403,
@@ -136,12 +129,9 @@ public final class Guard {
         }
     }
 
-    private void checkOrigin(
-            @Nullable String fetchSite, @Nullable String origin, @Nullable String host) {
+    private void checkOrigin(@Nullable String fetchSite, @Nullable String origin, @Nullable String host) {
         boolean foreign =
-                fetchSite != null
-                        ? !OWN_SITE.contains(fetchSite)
-                        : origin != null && !sameAuthority(origin, host);
+                fetchSite != null ? !OWN_SITE.contains(fetchSite) : origin != null && !sameAuthority(origin, host);
         if (foreign) {
             throw new Refusal(
                     403,

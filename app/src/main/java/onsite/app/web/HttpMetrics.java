@@ -24,15 +24,13 @@ final class HttpMetrics {
             return;
         }
         // The route, not the path: a label must have few values.
-        String route =
-                Optional.ofNullable(context.endpoints().lastHttpEndpoint())
-                        .map(endpoint -> endpoint.path)
-                        .orElse("none");
-        sample.stop(
-                Timer.builder("onsite.http")
-                        .tag("route", route)
-                        .tag("method", context.method().name())
-                        .tag("status", String.valueOf(context.statusCode()))
-                        .register(registry));
+        String route = Optional.ofNullable(context.endpoints().lastHttpEndpoint())
+                .map(endpoint -> endpoint.path)
+                .orElse("none");
+        sample.stop(Timer.builder("onsite.http")
+                .tag("route", route)
+                .tag("method", context.method().name())
+                .tag("status", String.valueOf(context.statusCode()))
+                .register(registry));
     }
 }

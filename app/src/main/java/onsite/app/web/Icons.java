@@ -26,10 +26,7 @@ public final class Icons {
                 throw new IllegalArgumentException("there is no icon " + path);
             }
             String svg = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-            return new Html(
-                    svg.replaceFirst(
-                            "<svg ",
-                            "<svg class=\"icon\" aria-hidden=\"true\" focusable=\"false\" "));
+            return new Html(svg.replaceFirst("<svg ", "<svg class=\"icon\" aria-hidden=\"true\" focusable=\"false\" "));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

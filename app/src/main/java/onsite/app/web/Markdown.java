@@ -17,45 +17,44 @@ public final class Markdown {
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
     private static final HtmlRenderer RENDERER =
             HtmlRenderer.builder().extensions(EXTENSIONS).escapeHtml(true).build();
-    private static final PolicyFactory SAFE =
-            new HtmlPolicyBuilder()
-                    .allowElements(
-                            "p",
-                            "br",
-                            "hr",
-                            "em",
-                            "strong",
-                            "code",
-                            "pre",
-                            "ul",
-                            "ol",
-                            "li",
-                            "blockquote",
-                            "h1",
-                            "h2",
-                            "h3",
-                            "h4",
-                            "h5",
-                            "h6",
-                            "table",
-                            "thead",
-                            "tbody",
-                            "tr",
-                            "th",
-                            "td",
-                            "sub",
-                            "sup",
-                            "a")
-                    .allowAttributes("href")
-                    .onElements("a")
-                    .allowAttributes("start")
-                    .onElements("ol")
-                    .allowAttributes("class")
-                    .matching(Pattern.compile("language-[a-z0-9]+"))
-                    .onElements("code")
-                    .allowUrlProtocols("http", "https", "mailto")
-                    .requireRelNofollowOnLinks()
-                    .toFactory();
+    private static final PolicyFactory SAFE = new HtmlPolicyBuilder()
+            .allowElements(
+                    "p",
+                    "br",
+                    "hr",
+                    "em",
+                    "strong",
+                    "code",
+                    "pre",
+                    "ul",
+                    "ol",
+                    "li",
+                    "blockquote",
+                    "h1",
+                    "h2",
+                    "h3",
+                    "h4",
+                    "h5",
+                    "h6",
+                    "table",
+                    "thead",
+                    "tbody",
+                    "tr",
+                    "th",
+                    "td",
+                    "sub",
+                    "sup",
+                    "a")
+            .allowAttributes("href")
+            .onElements("a")
+            .allowAttributes("start")
+            .onElements("ol")
+            .allowAttributes("class")
+            .matching(Pattern.compile("language-[a-z0-9]+"))
+            .onElements("code")
+            .allowUrlProtocols("http", "https", "mailto")
+            .requireRelNofollowOnLinks()
+            .toFactory();
 
     private Markdown() {}
 
@@ -69,7 +68,6 @@ public final class Markdown {
 
     public static Html render(Node node) {
         // A wide block of code or a table scrolls by itself; a keyboard must be able to reach it.
-        return new Html(
-                SAFE.sanitize(RENDERER.render(node)).replace("<pre>", "<pre tabindex=\"0\">"));
+        return new Html(SAFE.sanitize(RENDERER.render(node)).replace("<pre>", "<pre tabindex=\"0\">"));
     }
 }

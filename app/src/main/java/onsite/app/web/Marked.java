@@ -29,9 +29,7 @@ public record Marked(List<Piece> pieces) {
     public record Pair(Marked expected, Marked actual) {
         public static Pair of(String expected, String actual) {
             List<Edits.Edit<String>> edits = Edits.between(tokens(expected), tokens(actual));
-            return new Pair(
-                    side(edits, Edits.Kind.REMOVED, expected),
-                    side(edits, Edits.Kind.ADDED, actual));
+            return new Pair(side(edits, Edits.Kind.REMOVED, expected), side(edits, Edits.Kind.ADDED, actual));
         }
     }
 

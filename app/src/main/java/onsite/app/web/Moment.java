@@ -13,8 +13,7 @@ import java.util.Locale;
 /// @param exact date and time
 /// @param iso as the `time` element wants it
 public record Moment(String words, String exact, String iso) {
-    private static final DateTimeFormatter DAY =
-            DateTimeFormatter.ofPattern("MMM d, uuuu", Locale.US);
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("MMM d, uuuu", Locale.US);
     private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("h:mm a", Locale.US);
 
     public static Moment of(Instant at, Instant now, ZoneId zone) {

@@ -22,16 +22,14 @@ final class OwnerOnly extends Handler.Wrapper {
     /// Browsers keep no cookie for longer.
     private static final Duration COOKIE_LIFE = Duration.ofDays(400);
 
-    private static final ProblemDetail REFUSAL =
-            new ProblemDetail(
-                    401,
-                    "Is this your Onsite?",
-                    "Onsite only serves the account that started it. If that's you, open the"
-                            + " address that ./onsite address prints, or send its token in the header"
-                            + " Authorization: Bearer TOKEN.");
+    private static final ProblemDetail REFUSAL = new ProblemDetail(
+            401,
+            "Is this your Onsite?",
+            "Onsite only serves the account that started it. If that's you, open the"
+                    + " address that ./onsite address prints, or send its token in the header"
+                    + " Authorization: Bearer TOKEN.");
 
-    private static final String PAGE =
-            """
+    private static final String PAGE = """
             <!doctype html>
             <html lang="en">
             <meta charset="utf-8">
@@ -70,9 +68,7 @@ final class OwnerOnly extends Handler.Wrapper {
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
         String query = request.getHttpURI().getQuery();
-        if (query != null
-                && query.startsWith(QUERY)
-                && token.matches(query.substring(QUERY.length()))) {
+        if (query != null && query.startsWith(QUERY) && token.matches(query.substring(QUERY.length()))) {
             welcome(request, response, callback);
         } else if (hasToken(request) || isOwners(request.getConnectionMetaData())) {
             return super.handle(request, response, callback);
@@ -87,8 +83,7 @@ final class OwnerOnly extends Handler.Wrapper {
         return (header != null && token.matches(header.replaceFirst("(?i)^Bearer +", "")))
                 || Request.getCookies(request).stream()
                         .anyMatch(cookie ->
-                                cookie.getName().equals(cookieName(request))
-                                        && token.matches(cookie.getValue()));
+                                cookie.getName().equals(cookieName(request)) && token.matches(cookie.getValue()));
     }
 
     /// Looks once for each connection.
@@ -96,11 +91,10 @@ final class OwnerOnly extends Handler.Wrapper {
         if (connection.getAttribute(OWNED) instanceof Boolean known) {
             return known;
         }
-        boolean owned =
-                connection.getRemoteSocketAddress() instanceof InetSocketAddress client
-                        && connection.getLocalSocketAddress() instanceof InetSocketAddress server
-                        && knowsAccounts(server)
-                        && accounts.connecting(client, server).equals(owner);
+        boolean owned = connection.getRemoteSocketAddress() instanceof InetSocketAddress client
+                && connection.getLocalSocketAddress() instanceof InetSocketAddress server
+                && knowsAccounts(server)
+                && accounts.connecting(client, server).equals(owner);
         connection.setAttribute(OWNED, owned);
         return owned;
     }
@@ -133,10 +127,9 @@ final class OwnerOnly extends Handler.Wrapper {
         response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer");
         response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
         response.getHeaders()
-                .put(
-                        HttpHeader.CONTENT_TYPE,
-                        person ? "text/html; charset=utf-8" : ProblemDetail.CONTENT_TYPE);
-        String body = person ? PAGE : REFUSAL.json(request.getHttpURI().getPath()).toString();
+                .put(HttpHeader.CONTENT_TYPE, person ? "text/html; charset=utf-8" : ProblemDetail.CONTENT_TYPE);
+        String body =
+                person ? PAGE : REFUSAL.json(request.getHttpURI().getPath()).toString();
         Content.Sink.write(response, true, body, callback);
     }
 }

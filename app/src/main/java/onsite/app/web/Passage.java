@@ -24,13 +24,13 @@ public sealed interface Passage {
     record Step(String time, String what, String note) {
         private static final Pattern COLUMNS = Pattern.compile("\\s{2,}");
         private static final Pattern TIME =
-                Pattern.compile(
-                        "\\d\\d:\\d\\d|[Dd]ay \\d+|(Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day");
+                Pattern.compile("\\d\\d:\\d\\d|[Dd]ay \\d+|(Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day");
 
         private static Step of(String line) {
             List<String> columns = Arrays.asList(COLUMNS.split(line.strip()));
             int times = 0;
-            while (times < columns.size() - 1 && TIME.matcher(columns.get(times)).matches()) {
+            while (times < columns.size() - 1
+                    && TIME.matcher(columns.get(times)).matches()) {
                 times++;
             }
             return new Step(

@@ -26,9 +26,8 @@ public record Sketch(Html shapes) {
 
     /// @param chapter such as `Hash tables`, whose file is `problem-hash-tables.svg`
     public static Sketch ofChapter(String kind, String chapter) {
-        String name =
-                FILE_NAMES.computeIfAbsent(
-                        chapter, _ -> chapter.toLowerCase(Locale.ROOT).replaceAll("[^a-z]+", "-"));
+        String name = FILE_NAMES.computeIfAbsent(
+                chapter, _ -> chapter.toLowerCase(Locale.ROOT).replaceAll("[^a-z]+", "-"));
         return find(kind + "-" + name).orElseGet(() -> named(kind));
     }
 
@@ -43,13 +42,13 @@ public record Sketch(Html shapes) {
     }
 
     private static Optional<Sketch> read(String name) {
-        try (InputStream in =
-                Sketch.class.getResourceAsStream("/onsite/sketches/" + name + ".svg")) {
+        try (InputStream in = Sketch.class.getResourceAsStream("/onsite/sketches/" + name + ".svg")) {
             if (in == null) {
                 return Optional.empty();
             }
             String svg = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return Optional.of(new Sketch(new Html(svg.replaceAll("</?svg[^>]*>", "").strip())));
+            return Optional.of(
+                    new Sketch(new Html(svg.replaceAll("</?svg[^>]*>", "").strip())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -19,8 +19,7 @@ public final class Templates {
     private final Supplier<Assets> assets;
     private final Supplier<Protection> protection;
 
-    private Templates(
-            TemplateEngine engine, Supplier<Assets> assets, Supplier<Protection> protection) {
+    private Templates(TemplateEngine engine, Supplier<Assets> assets, Supplier<Protection> protection) {
         this.engine = engine;
         this.assets = assets;
         this.protection = protection;
@@ -30,8 +29,7 @@ public final class Templates {
     ///
     /// @param protection checked for each page
     public static Templates precompiled(Assets assets, Supplier<Protection> protection) {
-        return new Templates(
-                TemplateEngine.createPrecompiled(ContentType.Html), () -> assets, protection);
+        return new Templates(TemplateEngine.createPrecompiled(ContentType.Html), () -> assets, protection);
     }
 
     /// Compiles a template again after it changed, and looks for changed scripts and styles each
@@ -39,10 +37,8 @@ public final class Templates {
     ///
     /// @param source the folder of the templates
     /// @param classes a folder for what they are compiled to
-    public static Templates inDevelopment(
-            Path source, Path classes, Supplier<Protection> protection) {
-        TemplateEngine engine =
-                TemplateEngine.create(new SourceFolder(source), classes, ContentType.Html);
+    public static Templates inDevelopment(Path source, Path classes, Supplier<Protection> protection) {
+        TemplateEngine engine = TemplateEngine.create(new SourceFolder(source), classes, ContentType.Html);
         engine.setTrimControlStructures(true);
         return new Templates(engine, Assets.load()::hashedAgain, protection);
     }
@@ -73,8 +69,7 @@ public final class Templates {
     }
 
     /// @param template its package and name, such as `plan/today`
-    public void show(
-            Context context, String template, String title, Chrome.Section section, Object view) {
+    public void show(Context context, String template, String title, Chrome.Section section, Object view) {
         show(context, template, title, section, view, List::of);
     }
 
@@ -87,16 +82,15 @@ public final class Templates {
             Object view,
             Supplier<List<Tab>> kinds) {
         String query = context.queryParam("q");
-        var chrome =
-                new Chrome(
-                        title,
-                        section,
-                        query == null ? "" : query,
-                        assets.get(),
-                        Guard.nonce(context),
-                        protection.get(),
-                        kinds,
-                        Visitor.of(context));
+        var chrome = new Chrome(
+                title,
+                section,
+                query == null ? "" : query,
+                assets.get(),
+                Guard.nonce(context),
+                protection.get(),
+                kinds,
+                Visitor.of(context));
         render(context, template, Map.of("chrome", chrome, "view", view));
     }
 
@@ -105,9 +99,7 @@ public final class Templates {
     /// @param template its package and name, such as `coding/result`
     public void render(Context context, String template, Map<String, Object> parameters) {
         // A page shows what is true now: the browser may go back to it, but asks again.
-        context.header(
-                        "Cache-Control",
-                        Visitor.of(context).inGroup() ? "private, no-cache" : "no-cache")
+        context.header("Cache-Control", Visitor.of(context).inGroup() ? "private, no-cache" : "no-cache")
                 .contentType("text/html; charset=utf-8")
                 .result(text(template, parameters));
     }

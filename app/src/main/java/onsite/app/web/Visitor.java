@@ -47,11 +47,10 @@ public record Visitor(Optional<Group> group, Optional<Member> member) {
 
     /// @throws Refusal if nobody is signed in
     public Member signedIn() {
-        return member.orElseThrow(() ->
-                new Refusal(
-                        401,
-                        "Not signed in",
-                        "Sign in at /sign-in, or send a token from your account page in the"
-                                + " header Authorization: Bearer TOKEN."));
+        return member.orElseThrow(() -> new Refusal(
+                401,
+                "Not signed in",
+                "Sign in at /sign-in, or send a token from your account page in the"
+                        + " header Authorization: Bearer TOKEN."));
     }
 }

@@ -81,12 +81,7 @@ public final class WebServer implements AutoCloseable {
     ///
     /// @param listen the IP address of a network interface
     public static WebServer startForGroup(
-            String listen,
-            int port,
-            Site site,
-            Optional<Supplier<Site>> latest,
-            Guard guard,
-            MeterRegistry registry) {
+            String listen, int port, Site site, Optional<Supplier<Site>> latest, Guard guard, MeterRegistry registry) {
         return start(listen, port, site, latest, guard, Optional.empty(), registry);
     }
 
@@ -98,23 +93,17 @@ public final class WebServer implements AutoCloseable {
             Guard guard,
             Optional<OwnerOnly> door,
             MeterRegistry registry) {
-        Javalin javalin =
-                Javalin.create(config -> {
-                    config.jetty.modifyServer(server -> door.ifPresent(server::setHandler));
-                    configure(config, site, guard, registry);
-                    usePlatformThreads(config);
-                    latest.ifPresent(sites ->
-                            follow(
-                                    config,
-                                    new LatestSite(
-                                            sites,
-                                            now ->
-                                                    Javalin.create(fresh ->
-                                                                    configure(
-                                                                            fresh, now, guard,
-                                                                            registry))
-                                                            .javalinServlet())));
-                });
+        Javalin javalin = Javalin.create(config -> {
+            config.jetty.modifyServer(server -> door.ifPresent(server::setHandler));
+            configure(config, site, guard, registry);
+            usePlatformThreads(config);
+            latest.ifPresent(sites -> follow(
+                    config,
+                    new LatestSite(
+                            sites,
+                            now -> Javalin.create(fresh -> configure(fresh, now, guard, registry))
+                                    .javalinServlet())));
+        });
         try {
             return new WebServer(javalin.start(listen, port), listen, door);
         } catch (JavalinBindException e) {
@@ -151,8 +140,7 @@ public final class WebServer implements AutoCloseable {
                 context -> context.addFilter(latest, "/*", EnumSet.of(DispatcherType.REQUEST)));
     }
 
-    private static void configure(
-            JavalinConfig config, Site site, Guard guard, MeterRegistry registry) {
+    private static void configure(JavalinConfig config, Site site, Guard guard, MeterRegistry registry) {
         ErrorPage errorPage = site.errorPage();
         config.startup.showJavalinBanner = false;
         config.startup.showOldJavalinVersionWarning = false;
@@ -171,49 +159,28 @@ public final class WebServer implements AutoCloseable {
             factory.setMaxOutgoingFrames(UNREAD_MAX);
         });
         site.routes().forEach(each -> each.addTo(config.routes));
+        config.routes.exception(Refusal.class, (e, context) -> answer(context, e.problem(), errorPage));
         config.routes.exception(
-                Refusal.class, (e, context) -> answer(context, e.problem(), errorPage));
-        config.routes.exception(
-                HttpResponseException.class,
-                (e, context) -> answer(context, problem(e, context, methods), errorPage));
-        config.routes.exception(
-                DiskFull.class,
-                (e, context) -> {
-                    log.warn("{}", e.getMessage());
-                    answer(
-                            context,
-                            new ProblemDetail(507, "Disk full", String.valueOf(e.getMessage())),
-                            errorPage);
-                });
-        config.routes.exception(
-                StoreBusy.class,
-                (e, context) -> {
-                    log.warn("{}", e.getMessage());
-                    answer(
-                            context,
-                            new ProblemDetail(503, "Database busy", String.valueOf(e.getMessage())),
-                            errorPage);
-                });
+                HttpResponseException.class, (e, context) -> answer(context, problem(e, context, methods), errorPage));
+        config.routes.exception(DiskFull.class, (e, context) -> {
+            log.warn("{}", e.getMessage());
+            answer(context, new ProblemDetail(507, "Disk full", String.valueOf(e.getMessage())), errorPage);
+        });
+        config.routes.exception(StoreBusy.class, (e, context) -> {
+            log.warn("{}", e.getMessage());
+            answer(context, new ProblemDetail(503, "Database busy", String.valueOf(e.getMessage())), errorPage);
+        });
         config.routes.exception(
                 DatabaseDown.class,
-                (e, context) ->
-                        answer(
-                                context,
-                                new ProblemDetail(
-                                        503, "Database down", String.valueOf(e.getMessage())),
-                                errorPage));
+                (e, context) -> answer(
+                        context, new ProblemDetail(503, "Database down", String.valueOf(e.getMessage())), errorPage));
         config.routes.exception(
                 StoreUnusable.class,
-                (e, context) ->
-                        answer(
-                                context,
-                                new ProblemDetail(
-                                        503,
-                                        "Onsite can't use your data",
-                                        String.valueOf(e.getMessage())),
-                                errorPage));
-        config.routes.exception(
-                Exception.class, (e, context) -> answerFailure(context, e, errorPage));
+                (e, context) -> answer(
+                        context,
+                        new ProblemDetail(503, "Onsite can't use your data", String.valueOf(e.getMessage())),
+                        errorPage));
+        config.routes.exception(Exception.class, (e, context) -> answerFailure(context, e, errorPage));
         config.routes.after(metrics::after);
     }
 
@@ -226,10 +193,7 @@ public final class WebServer implements AutoCloseable {
         log.error("{} {} failed", context.method(), context.path(), e);
         answer(
                 context,
-                new ProblemDetail(
-                        500,
-                        "Internal error",
-                        "Something went wrong in Onsite. Its log has the details."),
+                new ProblemDetail(500, "Internal error", "Something went wrong in Onsite. Its log has the details."),
                 errorPage);
     }
 
@@ -245,22 +209,14 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    private static ProblemDetail problem(
-            HttpResponseException e, Context context, Methods methods) {
+    private static ProblemDetail problem(HttpResponseException e, Context context, Methods methods) {
         return switch (e.getStatus()) {
-            case 404 ->
-                    new ProblemDetail(
-                            404, "Not found", "There is nothing at " + context.path() + ".");
+            case 404 -> new ProblemDetail(404, "Not found", "There is nothing at " + context.path() + ".");
             case 405 ->
-                    new ProblemDetail(
-                            405,
-                            "Method not allowed",
-                            context.path()
-                                    + " accepts "
-                                    + methods.allow(context)
-                                    + ", but not "
-                                    + context.method()
-                                    + ".");
+                new ProblemDetail(
+                        405,
+                        "Method not allowed",
+                        context.path() + " accepts " + methods.allow(context) + ", but not " + context.method() + ".");
             default -> new ProblemDetail(e.getStatus(), "Refused", String.valueOf(e.getMessage()));
         };
     }
@@ -271,15 +227,13 @@ public final class WebServer implements AutoCloseable {
             context.header("Retry-After", "5");
         }
         String accept = context.header("Accept");
-        boolean person =
-                accept != null
-                        && accept.contains("text/html")
-                        && !context.path().startsWith("/api/");
+        boolean person = accept != null
+                && accept.contains("text/html")
+                && !context.path().startsWith("/api/");
         if (person) {
             errorPage.show(context, problem);
         } else {
-            context.result(problem.json(context.path()).toString())
-                    .contentType(ProblemDetail.CONTENT_TYPE);
+            context.result(problem.json(context.path()).toString()).contentType(ProblemDetail.CONTENT_TYPE);
         }
     }
 
@@ -308,9 +262,7 @@ public final class WebServer implements AutoCloseable {
     /// Whether even the owner's browser has to show the [AccessToken].
     public boolean needsToken() {
         return Accounts.isWsl()
-                || !door.orElseThrow()
-                        .knowsAccounts(
-                                new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port()));
+                || !door.orElseThrow().knowsAccounts(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port()));
     }
 
     @Override

@@ -44,11 +44,10 @@ record Attempt(
     /// @return false if it has to be judged again, because this try was disturbed
     boolean run(Function<ExerciseId, Optional<Grader>> graders, int failures) {
         try {
-            Optional<StoredSubmission> stored = persist(() -> store.submissions().find(id));
+            Optional<StoredSubmission> stored =
+                    persist(() -> store.submissions().find(id));
             Optional<Judgement> judgement =
-                    stored.isPresent()
-                            ? Optional.of(judge(stored.get(), graders, failures))
-                            : Optional.empty();
+                    stored.isPresent() ? Optional.of(judge(stored.get(), graders, failures)) : Optional.empty();
             if (judgement.isPresent() && !isTrusted(judgement.get())) {
                 return false;
             }
@@ -66,21 +65,16 @@ record Attempt(
         }
     }
 
-    private Judgement judge(
-            StoredSubmission stored, Function<ExerciseId, Optional<Grader>> graders, int failures)
+    private Judgement judge(StoredSubmission stored, Function<ExerciseId, Optional<Grader>> graders, int failures)
             throws InterruptedException {
         Submission submission = stored.submission();
         if (failures >= TRIES) {
             return stored.judgement()
-                    .orElseGet(() ->
-                            error(
-                                    submission,
-                                    TRIES + " tries to judge it ended without a result."));
+                    .orElseGet(() -> error(submission, TRIES + " tries to judge it ended without a result."));
         }
         Optional<Grader> grader = graders.apply(submission.exercise());
         return grader.isPresent()
-                ? new StallGuard(grader.get(), Clock.systemUTC())
-                        .grade(submission, stored.scope(), this)
+                ? new StallGuard(grader.get(), Clock.systemUTC()).grade(submission, stored.scope(), this)
                 : error(submission, "this exercise no longer exists.");
     }
 

@@ -90,8 +90,7 @@ public final class Edition {
                             .forEach(entry -> lines.add(entry.getName() + " " + entry.getCrc()));
                 }
             } else {
-                lines.addAll(
-                        list(Objects.requireNonNull(path(url).getParent()), Edition::checksum));
+                lines.addAll(list(Objects.requireNonNull(path(url).getParent()), Edition::checksum));
             }
         }
         lines.removeIf(line -> line.startsWith("META-INF/"));
@@ -123,28 +122,20 @@ public final class Edition {
     /// A line for each file, except hidden ones and those that Python leaves behind.
     private static List<String> list(Path root, Fact fact) throws IOException {
         List<String> lines = new ArrayList<>();
-        Files.walkFileTree(
-                root,
-                Set.of(FileVisitOption.FOLLOW_LINKS),
-                Integer.MAX_VALUE,
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path folder, BasicFileAttributes attributes) {
-                        return folder.equals(root) || counts(folder)
-                                ? FileVisitResult.CONTINUE
-                                : FileVisitResult.SKIP_SUBTREE;
-                    }
+        Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                return folder.equals(root) || counts(folder) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+            }
 
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                            throws IOException {
-                        if (attributes.isRegularFile() && counts(file)) {
-                            lines.add(root.relativize(file) + " " + fact.of(file, attributes));
-                        }
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (attributes.isRegularFile() && counts(file)) {
+                    lines.add(root.relativize(file) + " " + fact.of(file, attributes));
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
         return lines;
     }
 

@@ -46,26 +46,24 @@ final class Lane {
     Lane(Worker worker, Jobs jobs, String condition, int places) {
         this.worker = worker;
         this.places = places;
-        var task =
-                Tasks.custom(Jobs.TASK, Void.class)
-                        .onFailure(this::failed)
-                        .onDeadExecution(this::dead)
-                        .execute((_, context) -> run(context));
-        scheduler =
-                Scheduler.create(jobs.source(), task)
-                        .tableName(Jobs.TABLE)
-                        .schedulerName(new SchedulerName.Fixed(worker.name()))
-                        .jdbcCustomization(new Choice(condition))
-                        .clock(worker::now)
-                        .enablePriority()
-                        .threads(THREADS * places)
-                        .executorService(new Threads())
-                        .pollUsingLockAndFetch(0.5, 1)
-                        .pollingInterval(Duration.ofSeconds(2))
-                        .heartbeatInterval(HEARTBEAT)
-                        .missedHeartbeatsLimit(4)
-                        .shutdownMaxWait(Duration.ofSeconds(2))
-                        .build();
+        var task = Tasks.custom(Jobs.TASK, Void.class)
+                .onFailure(this::failed)
+                .onDeadExecution(this::dead)
+                .execute((_, context) -> run(context));
+        scheduler = Scheduler.create(jobs.source(), task)
+                .tableName(Jobs.TABLE)
+                .schedulerName(new SchedulerName.Fixed(worker.name()))
+                .jdbcCustomization(new Choice(condition))
+                .clock(worker::now)
+                .enablePriority()
+                .threads(THREADS * places)
+                .executorService(new Threads())
+                .pollUsingLockAndFetch(0.5, 1)
+                .pollingInterval(Duration.ofSeconds(2))
+                .heartbeatInterval(HEARTBEAT)
+                .missedHeartbeatsLimit(4)
+                .shutdownMaxWait(Duration.ofSeconds(2))
+                .build();
     }
 
     /// Narrows db-scheduler's query to what this lane may take now.
@@ -78,8 +76,7 @@ final class Lane {
         }
 
         @Override
-        public String createGenericSelectForUpdateQuery(
-                String table, int limit, String required, boolean byPriority) {
+        public String createGenericSelectForUpdateQuery(String table, int limit, String required, boolean byPriority) {
             return super.createGenericSelectForUpdateQuery(
                     table, Math.min(limit, free()), required + condition, byPriority);
         }
@@ -119,13 +116,12 @@ final class Lane {
 
     private CompletionHandler<Void> run(ExecutionContext context) {
         var left = new AtomicBoolean();
-        Runnable leave =
-                () -> {
-                    if (left.compareAndSet(false, true)) {
-                        count(-1);
-                        wake();
-                    }
-                };
+        Runnable leave = () -> {
+            if (left.compareAndSet(false, true)) {
+                count(-1);
+                wake();
+            }
+        };
         try {
             var job = context.getExecution();
             if (worker.judge(new SubmissionId(job.getId()), job.consecutiveFailures, leave)) {
@@ -159,10 +155,9 @@ final class Lane {
     /// The first retry keeps its place in the queue. Later ones wait for a random time, so that a
     /// job that kills workers doesn't take the same neighbors with it each time.
     private void retry(ExecutionComplete complete, ExecutionOperations<Void> operations) {
-        Instant due =
-                complete.getExecution().consecutiveFailures == 0
-                        ? complete.getExecution().executionTime
-                        : worker.now().plusMillis(ThreadLocalRandom.current().nextInt(5000));
+        Instant due = complete.getExecution().consecutiveFailures == 0
+                ? complete.getExecution().executionTime
+                : worker.now().plusMillis(ThreadLocalRandom.current().nextInt(5000));
         operations.reschedule(complete, due);
         worker.wakeAll();
     }

@@ -105,30 +105,22 @@ public final class Worker implements AutoCloseable {
             Clock clock) {
         Environment here = shared.environment();
         if (!here.isolates()) {
-            throw new BadInput(
-                    "This machine can't judge for a group, because it has no sandbox. Run ./onsite"
-                            + " doctor to see what's missing.");
+            throw new BadInput("This machine can't judge for a group, because it has no sandbox. Run ./onsite"
+                    + " doctor to see what's missing.");
         }
-        Set<Language> languages =
-                here.toolchains().stream()
-                        .filter(Toolchain::isPresent)
-                        .map(Toolchain::language)
-                        .collect(Collectors.toSet());
+        Set<Language> languages = here.toolchains().stream()
+                .filter(Toolchain::isPresent)
+                .map(Toolchain::language)
+                .collect(Collectors.toSet());
         return new Worker(store, graders, edition, languages, cores, clock);
     }
 
     Worker start() {
         Signals signals = store.signals();
-        listening.add(
-                signals.listen(
-                        Jobs.ADDED,
-                        isTimed -> (Boolean.parseBoolean(isTimed) ? timed : untimed).wake(),
-                        this::wake));
-        listening.add(
-                signals.listen(
-                        Steps.PREPARE,
-                        text -> preparing.execute(() -> attempt(() -> prepare(text))),
-                        () -> {}));
+        listening.add(signals.listen(
+                Jobs.ADDED, isTimed -> (Boolean.parseBoolean(isTimed) ? timed : untimed).wake(), this::wake));
+        listening.add(signals.listen(
+                Steps.PREPARE, text -> preparing.execute(() -> attempt(() -> prepare(text))), () -> {}));
         attempt(this::beat);
         repeat(signaling, this::beat, Machines.BEAT);
         repeat(signaling, this::sendSteps, STEP_PAUSE);
@@ -184,8 +176,7 @@ public final class Worker implements AutoCloseable {
         int before = stalls.count();
         BooleanSupplier disturbed = () -> closing || stalls.count() > before;
         try {
-            return new Attempt(id, store, clock, step -> unsent.put(id, step), leave, disturbed)
-                    .run(graders, failures);
+            return new Attempt(id, store, clock, step -> unsent.put(id, step), leave, disturbed).run(graders, failures);
         } finally {
             unsent.remove(id);
         }
@@ -215,11 +206,10 @@ public final class Worker implements AutoCloseable {
         Instant there = store.machines().renew(self);
         skew = Duration.between(Instant.now(), there);
         beatsInARow = Math.min(beatsInARow + 1, 100);
-        var servers =
-                store.machines().living().stream()
-                        .filter(each -> each.cores() == 0)
-                        .map(Machine::edition)
-                        .collect(Collectors.toSet());
+        var servers = store.machines().living().stream()
+                .filter(each -> each.cores() == 0)
+                .map(Machine::edition)
+                .collect(Collectors.toSet());
         boolean alone = !servers.isEmpty() && !servers.contains(edition.text());
         if (alone && !mismatched) {
             log.warn(
@@ -234,26 +224,19 @@ public final class Worker implements AutoCloseable {
     void checkContent() {
         boolean now = edition.isCurrent();
         if (current && !now) {
-            log.warn(
-                    "the content has changed, so no jobs are judged here until Onsite is restarted");
+            log.warn("the content has changed, so no jobs are judged here until Onsite is restarted");
         }
         current = now;
     }
 
     private static ScheduledThreadPoolExecutor thread(String name) {
         return new ScheduledThreadPoolExecutor(
-                1,
-                Thread.ofPlatform().daemon().name(name).factory(),
-                new ThreadPoolExecutor.DiscardPolicy());
+                1, Thread.ofPlatform().daemon().name(name).factory(), new ThreadPoolExecutor.DiscardPolicy());
     }
 
     private void repeat(ScheduledThreadPoolExecutor thread, Runnable work, Duration pause) {
-        var _ =
-                thread.scheduleWithFixedDelay(
-                        () -> attempt(work),
-                        pause.toMillis(),
-                        pause.toMillis(),
-                        TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(
+                () -> attempt(work), pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void attempt(Runnable work) {

@@ -39,16 +39,13 @@ public final class WorkerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        String url =
-                database != null ? database : surroundings.environment().getOrDefault(DATABASE, "");
+        String url = database != null ? database : surroundings.environment().getOrDefault(DATABASE, "");
         if (url.isBlank()) {
-            throw new BadInput(
-                    "A worker needs the group's database: add --database postgresql://USER@HOST/NAME.");
+            throw new BadInput("A worker needs the group's database: add --database postgresql://USER@HOST/NAME.");
         }
         int there = Runtime.getRuntime().availableProcessors();
         if (cores < 1 || cores > there) {
-            throw new BadInput(
-                    "--cores takes 1 to %d on this machine, not %d.".formatted(there, cores));
+            throw new BadInput("--cores takes 1 to %d on this machine, not %d.".formatted(there, cores));
         }
         var stopping = new CountDownLatch(1);
         var stopped = new CountDownLatch(1);
@@ -57,17 +54,15 @@ public final class WorkerCommand implements Callable<Integer> {
             shared.open();
             Content content = surroundings.everything();
             Edition edition = Edition.of(surroundings.content());
-            try (Worker worker =
-                    Worker.of(
-                                    store,
-                                    id -> surroundings.grader(id, content, shared),
-                                    shared,
-                                    edition,
-                                    cores,
-                                    surroundings.clock())
-                            .start()) {
-                Runtime.getRuntime()
-                        .addShutdownHook(new Thread(() -> stop(stopping, stopped), "shutdown"));
+            try (Worker worker = Worker.of(
+                            store,
+                            id -> surroundings.grader(id, content, shared),
+                            shared,
+                            edition,
+                            cores,
+                            surroundings.clock())
+                    .start()) {
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stopping, stopped), "shutdown"));
                 surroundings.terminal().out().println(greeting(worker, edition));
                 stopping.await();
             }

@@ -35,22 +35,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.Collation;
 
 class AnkiImportTest {
-    private static final String NOTES =
-            """
+    private static final String NOTES = """
             create table notes (id integer primary key, guid, mid, flds);
             create table cards (nid, ord);
             insert into notes values (1, 'a', 1, '17' || char(31) || 'heap' || char(31) || 'a <b>tree</b>'),
                 (2, 'b', 2, '{{c1::TCP}} or {{c2::UDP}}' || char(31));
             insert into cards values (1, 0), (1, 1), (2, 0), (2, 1);
             """;
-    private static final List<String> CARDS =
-            List.of(
-                    "heap → a **tree**",
-                    "a **tree** → heap",
-                    "[…] or UDP → **TCP** or UDP",
-                    "TCP or […] → TCP or **UDP**");
+    private static final List<String> CARDS = List.of(
+            "heap → a **tree**", "a **tree** → heap", "[…] or UDP → **TCP** or UDP", "TCP or […] → TCP or **UDP**");
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private Ran run(String... words) {
         return Ran.of(
@@ -79,15 +75,12 @@ class AnkiImportTest {
         Path file = Files.createTempFile(home, "collection", ".db");
         try (Connection database = DriverManager.getConnection("jdbc:sqlite:" + file);
                 Statement statement = database.createStatement()) {
-            Collation.create(
-                    database,
-                    "unicase",
-                    new Collation() {
-                        @Override
-                        protected int xCompare(String one, String other) {
-                            return one.compareTo(other);
-                        }
-                    });
+            Collation.create(database, "unicase", new Collation() {
+                @Override
+                protected int xCompare(String one, String other) {
+                    return one.compareTo(other);
+                }
+            });
             statement.executeUpdate("pragma journal_mode = wal; pragma synchronous = off;" + sql);
         }
         return Files.readAllBytes(file);
@@ -106,8 +99,7 @@ class AnkiImportTest {
 
     /// As a protobuf message in SQL.
     private static String template(String front, String back) {
-        String message =
-                "\n" + (char) front.length() + front + "\022" + (char) back.length() + back;
+        String message = "\n" + (char) front.length() + front + "\022" + (char) back.length() + back;
         return "x'" + HexFormat.of().formatHex(message.getBytes(UTF_8)) + "'";
     }
 
@@ -128,9 +120,7 @@ class AnkiImportTest {
 
     @Test
     void headersSayWhichColumnsAreFields() throws IOException {
-        Ran ran =
-                importing(
-                        """
+        Ran ran = importing("""
                         #separator:Semicolon
                         #html:true
                         #guid column:1
@@ -143,12 +133,8 @@ class AnkiImportTest {
                         """);
         assertThat(cards())
                 .containsExactly(
-                        "x; \"y\" → z",
-                        "z → x; \"y\"",
-                        "[…] → **a b**\n\nMore",
-                        "a [letter] → a **b**\n\nMore");
-        assertThat(ran.out())
-                .contains("\"Draw it\": it needs a picture", "\"Alone\": it has no answer");
+                        "x; \"y\" → z", "z → x; \"y\"", "[…] → **a b**\n\nMore", "a [letter] → a **b**\n\nMore");
+        assertThat(ran.out()).contains("\"Draw it\": it needs a picture", "\"Alone\": it has no answer");
     }
 
     @Test
@@ -159,18 +145,14 @@ class AnkiImportTest {
 
     @Test
     void htmlBecomesMarkdown() {
-        assertThat(
-                        FieldMarkdown.of(
-                                "O(n<sup>2</sup>)&nbsp;is <b>slow </b>here<div>a_b</div><ul><li>x<li>y</ul>"
-                                        + "<pre><code>if a &lt; b:<br>  c *= 2</code></pre><style>p {}</style>"))
-                .isEqualTo(
-                        "O(n^2) is **slow** here  \na_b\n\n- x\n- y\n\n```\nif a < b:\n  c *= 2\n```");
+        assertThat(FieldMarkdown.of("O(n<sup>2</sup>)&nbsp;is <b>slow </b>here<div>a_b</div><ul><li>x<li>y</ul>"
+                        + "<pre><code>if a &lt; b:<br>  c *= 2</code></pre><style>p {}</style>"))
+                .isEqualTo("O(n^2) is **slow** here  \na_b\n\n- x\n- y\n\n```\nif a < b:\n  c *= 2\n```");
     }
 
     @Test
     void anOldPackageFollowsItsTemplates() throws Exception {
-        String types =
-                """
+        String types = """
                 create table col (models);
                 insert into col values ('{"1": {"id": 1, "flds": [{"name": "N"}, {"name": "F"}, {"name": "B"}], "tmpls": [
                   {"qfmt": "{{F}} {{type:B}}", "afmt": "{{F}} {{type:B}}"}, {"qfmt": "{{B}}", "afmt": "{{FrontSide}}{{F}}"}]},
@@ -184,35 +166,23 @@ class AnkiImportTest {
 
     @Test
     void aNewPackageIsCompressedAndHasADecoyForOldVersions() throws Exception {
-        String types =
-                """
+        String types = """
                 create table fields (ntid, ord, name text collate unicase, primary key (ntid, ord)) without rowid;
                 create unique index names on fields (name, ntid);
                 create table templates (ntid, ord, name text collate unicase, config, primary key (ntid, ord)) without rowid;
                 insert into fields values (1, 0, 'N'), (1, 1, 'F'), (1, 2, 'B'), (2, 0, 'T'), (2, 1, 'E');
                 insert into templates values (1, 0, '', %s), (1, 1, '', %s), (2, 0, '', %s);
-                """
-                        .formatted(
-                                template("{{F}}", "{{B}}"),
-                                template("{{B}}", "{{F}}"),
-                                template("{{cloze:T}}", "{{cloze:T}}{{E}}"));
+                """.formatted(
+                template("{{F}}", "{{B}}"), template("{{B}}", "{{F}}"), template("{{cloze:T}}", "{{cloze:T}}{{E}}"));
         var packed = new ByteArrayOutputStream();
         try (var out = new ZstdOutputStream(packed)) {
             out.write(collection(NOTES + types));
         }
-        run(
-                "import",
-                zip(
-                        Map.of(
-                                "collection.anki2",
-                                new byte[1],
-                                "collection.anki21b",
-                                packed.toByteArray())));
+        run("import", zip(Map.of("collection.anki2", new byte[1], "collection.anki21b", packed.toByteArray())));
         assertThat(cards()).isEqualTo(CARDS);
 
         byte[] cut = Arrays.copyOf(packed.toByteArray(), packed.size() / 2);
-        Ran.assertRefused(
-                run("import", zip(Map.of("collection.anki21b", cut))), "damaged or incomplete");
+        Ran.assertRefused(run("import", zip(Map.of("collection.anki21b", cut))), "damaged or incomplete");
     }
 
     @Test
@@ -223,7 +193,8 @@ class AnkiImportTest {
         run("cards", "export", "--csv", csv.toString());
         run("cards", "export", "--apkg", apkg.toString());
         try (var zip = new ZipFile(apkg.toFile())) {
-            byte[] collection = zip.getInputStream(zip.getEntry("collection.anki2")).readAllBytes();
+            byte[] collection =
+                    zip.getInputStream(zip.getEntry("collection.anki2")).readAllBytes();
             assertThat(Files.readString(csv) + new String(collection, ISO_8859_1))
                     .doesNotContain(home.toString(), "onsite-anki", TestContent.FEW.toString());
         }
@@ -233,54 +204,48 @@ class AnkiImportTest {
 
     @Test
     void aRefusalNamesItsCauseOrItsLimit() throws IOException {
-        Ran.assertRefused(
-                run("import", zip(Map.of("sheet.xml", new byte[1]))), "neither an Anki package");
+        Ran.assertRefused(run("import", zip(Map.of("sheet.xml", new byte[1]))), "neither an Anki package");
         Ran.assertRefused(run("import", zip(Map.of("collection.anki2", new byte[999]))), "damaged");
         Ran.assertRefused(importing("#html:true\na\tb\n\"c\td"), "A quote opens in line 3");
         Ran.assertRefused(importing("a\tb\n".repeat(10_001)), "more than 10,000 cards, the limit");
-        Ran.assertRefused(
-                importing("a\t" + "b".repeat(20_000_000)), "larger than 20 MB, the limit");
+        Ran.assertRefused(importing("a\t" + "b".repeat(20_000_000)), "larger than 20 MB, the limit");
         try (var sparse = new RandomAccessFile(home.resolve("large.json").toFile(), "rw")) {
             sparse.setLength(2_000_000_001L);
         }
-        Ran.assertRefused(
-                run("import", home.resolve("large.json").toString()),
-                "larger than 2 GB, the limit");
+        Ran.assertRefused(run("import", home.resolve("large.json").toString()), "larger than 2 GB, the limit");
         assertThat(cards()).isEmpty();
     }
 
     @Test
     void noTextBreaksTheReadersOrLosesAWord() {
         var random = new Random(5);
-        List<String> parts =
-                List.of(
-                        "{{c1::",
-                        "{{c2::",
-                        "}}",
-                        "::",
-                        "<b>",
-                        "</b>",
-                        "<pre>",
-                        "<code>",
-                        "</code>",
-                        "<li>",
-                        "<div>",
-                        "</div>",
-                        "<td>",
-                        "<a href=x>",
-                        "<br>",
-                        "\t",
-                        "\n",
-                        " ",
-                        "*",
-                        "$",
-                        "\\");
+        List<String> parts = List.of(
+                "{{c1::",
+                "{{c2::",
+                "}}",
+                "::",
+                "<b>",
+                "</b>",
+                "<pre>",
+                "<code>",
+                "</code>",
+                "<li>",
+                "<div>",
+                "</div>",
+                "<td>",
+                "<a href=x>",
+                "<br>",
+                "\t",
+                "\n",
+                " ",
+                "*",
+                "$",
+                "\\");
         for (int i = 0; i < 1000; i++) {
-            String html =
-                    random.ints(random.nextInt(20), 0, parts.size())
-                                    .mapToObj(parts::get)
-                                    .collect(Collectors.joining())
-                            + "end";
+            String html = random.ints(random.nextInt(20), 0, parts.size())
+                            .mapToObj(parts::get)
+                            .collect(Collectors.joining())
+                    + "end";
             assertThat(Cloze.cards(new Note("", 0, html, "")))
                     .as(html)
                     .isNotEmpty()

@@ -40,10 +40,9 @@ final class AssistantTest {
         for (Assisted exercise : CONTENT.all()) {
             for (Proposal wrong : exercise.proposals()) {
                 Map<String, String> before = exercise.solved(wrong.stage() - 1);
-                assertThat(
-                                Changes.between(before, wrong.applyTo(before)).files().stream()
-                                        .flatMap(file -> file.diff().rows().stream())
-                                        .anyMatch(row -> wrong.blames(row.text())))
+                assertThat(Changes.between(before, wrong.applyTo(before)).files().stream()
+                                .flatMap(file -> file.diff().rows().stream())
+                                .anyMatch(row -> wrong.blames(row.text())))
                         .as("%s in %s", wrong.id(), exercise.slug())
                         .isEqualTo(!wrong.isRight());
             }
@@ -52,11 +51,10 @@ final class AssistantTest {
 
     @Test
     void aRightProposalComesFirstHalfOfTheTime() {
-        long right =
-                IntStream.range(0, 1000)
-                        .mapToObj(seed -> Assistant.inOrder(PAYOUTS, "split", 2, "" + seed))
-                        .filter(all -> all.size() == 3 && all.getFirst().isRight())
-                        .count();
+        long right = IntStream.range(0, 1000)
+                .mapToObj(seed -> Assistant.inOrder(PAYOUTS, "split", 2, "" + seed))
+                .filter(all -> all.size() == 3 && all.getFirst().isRight())
+                .count();
         assertThat(right).isBetween(450L, 550L);
     }
 
@@ -99,19 +97,17 @@ final class AssistantTest {
             for (var stage : stages.entrySet()) {
                 int number = (Integer) stage.getKey();
                 Map<?, ?> tasks = (Map<?, ?>) stage.getValue();
-                boolean single =
-                        exercise.reference().stream().filter(it -> it.stage() == number).count()
-                                == 1;
+                boolean single = exercise.reference().stream()
+                                .filter(it -> it.stage() == number)
+                                .count()
+                        == 1;
                 for (var task : tasks.entrySet()) {
                     for (Object typed : (List<?>) task.getValue()) {
-                        String found =
-                                Requests.task((String) typed, exercise, number, embedder)
-                                        .orElse("nothing");
-                        boolean next =
-                                found.equals(Requests.FIX)
-                                        && single
-                                        && !List.of("nothing", Proposal.TEST)
-                                                .contains(task.getKey());
+                        String found = Requests.task((String) typed, exercise, number, embedder)
+                                .orElse("nothing");
+                        boolean next = found.equals(Requests.FIX)
+                                && single
+                                && !List.of("nothing", Proposal.TEST).contains(task.getKey());
                         all++;
                         if (!found.equals(task.getKey()) && !next) {
                             missed.add(typed + " -> " + found);
@@ -134,8 +130,7 @@ final class AssistantTest {
                 after.put("f" + random.nextInt(3), text(random, "a", "a", "1,", "\n", "😀", "😁"));
             }
             var stored = new TreeMap<>(Step.changes(before, after));
-            stored.replaceAll((_, text) ->
-                    new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8));
+            stored.replaceAll((_, text) -> new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8));
             assertThat(Step.changed(before, stored)).isEqualTo(after);
             before = after;
         }
@@ -155,23 +150,21 @@ final class AssistantTest {
         String block = "\n<<<<<<< SEARCH\n=======\nx\n>>>>>>> REPLACE\n";
         int proposals = 0;
         for (int i = 0; i < 3000; i++) {
-            String reply =
-                    text(
-                            random,
-                            block,
-                            block,
-                            "FILE: Ledger.java",
-                            "FILE: Tests.java",
-                            "FILE: Check.java",
-                            "FILE: Hidden1.java",
-                            "FILE: ../x/Bank.java",
-                            "\n```java",
-                            "\n=======\n");
+            String reply = text(
+                    random,
+                    block,
+                    block,
+                    "FILE: Ledger.java",
+                    "FILE: Tests.java",
+                    "FILE: Check.java",
+                    "FILE: Hidden1.java",
+                    "FILE: ../x/Bank.java",
+                    "\n```java",
+                    "\n=======\n");
             Optional<Proposal> proposal = ModelAssistant.proposal(PAYOUTS, reply);
             proposals += proposal.isPresent() ? 1 : 0;
-            proposal.ifPresent(it ->
-                    assertThat(it.applyTo(PAYOUTS.starter()).keySet())
-                            .isEqualTo(PAYOUTS.starter().keySet()));
+            proposal.ifPresent(it -> assertThat(it.applyTo(PAYOUTS.starter()).keySet())
+                    .isEqualTo(PAYOUTS.starter().keySet()));
         }
         assertThat(proposals).isGreaterThan(50);
     }
@@ -191,9 +184,7 @@ final class AssistantTest {
             })
     void anAnswerIsReadAsPeopleWriteIt(String returned, String said, boolean right) {
         var actual = new TestRun.Result(TestRun.Source.VISIBLE, "question", true, returned, "");
-        assertThat(
-                        new Debrief.Answer(PAYOUTS.about().questions().getFirst(), said, actual)
-                                .isRight())
+        assertThat(new Debrief.Answer(PAYOUTS.about().questions().getFirst(), said, actual).isRight())
                 .isEqualTo(right);
     }
 }

@@ -40,11 +40,10 @@ final class DecisionTest {
         if (steps.isEmpty()) {
             add(Event.BEGAN, Map.of());
         }
-        Proposal proposal =
-                exercise.proposals().stream()
-                        .filter(each -> each.title().equals(title))
-                        .findFirst()
-                        .orElseThrow();
+        Proposal proposal = exercise.proposals().stream()
+                .filter(each -> each.title().equals(title))
+                .findFirst()
+                .orElseThrow();
         String offer = String.valueOf(steps.size());
         add(Event.PROPOSED, Map.of("id", proposal.id()));
         now = now.plusSeconds(seconds);
@@ -84,12 +83,10 @@ final class DecisionTest {
     void theRowsCountRightAndSayWhatWentWell() {
         decide("Ignore holds that have run out", 1, Event.APPLIED, "");
         String failing = exercise.hiddenTests(1).getFirst();
-        List<TestRun.Result> results =
-                Stream.concat(exercise.visibleTests(1).stream(), exercise.hiddenTests(1).stream())
-                        .map(it ->
-                                new TestRun.Result(
-                                        TestRun.Source.HIDDEN, it, !it.equals(failing), "", ""))
-                        .toList();
+        List<TestRun.Result> results = Stream.concat(
+                        exercise.visibleTests(1).stream(), exercise.hiddenTests(1).stream())
+                .map(it -> new TestRun.Result(TestRun.Source.HIDDEN, it, !it.equals(failing), "", ""))
+                .toList();
         var last = new TestRun(results, Optional.empty(), List.of());
         var replay = new Replay(List.of(), last, results.subList(0, 2), List.of());
         var rows = new Debrief(round(), replay, decisions()).rows();
@@ -102,10 +99,10 @@ final class DecisionTest {
     /// Of a round in which the first stage's tests pass, and both answers are missing.
     private Debrief afterTheFirstStage() {
         add(Event.EDITED, Map.of());
-        List<TestRun.Result> results =
-                Stream.concat(exercise.visibleTests(1).stream(), exercise.hiddenTests(1).stream())
-                        .map(it -> new TestRun.Result(TestRun.Source.HIDDEN, it, true, "", ""))
-                        .toList();
+        List<TestRun.Result> results = Stream.concat(
+                        exercise.visibleTests(1).stream(), exercise.hiddenTests(1).stream())
+                .map(it -> new TestRun.Result(TestRun.Source.HIDDEN, it, true, "", ""))
+                .toList();
         var last = new TestRun(results, Optional.empty(), List.of());
         var change = new Replay.Change(0, 0, true, List.of(), List.of(), List.of());
         var replay = new Replay(List.of(change), last, results.subList(0, 2), List.of());
@@ -137,8 +134,10 @@ final class DecisionTest {
 
     @Test
     void fullPointsTakeTwoGoodDecisions() {
-        Proposal wrong =
-                exercise.proposals().stream().filter(it -> !it.isRight()).findFirst().orElseThrow();
+        Proposal wrong = exercise.proposals().stream()
+                .filter(it -> !it.isRight())
+                .findFirst()
+                .orElseThrow();
         decide(wrong.title(), 60, Event.DISCARDED, wrong.lines().getFirst());
         decide("Ignore holds that have run out", 60, Event.APPLIED, "");
 

@@ -17,15 +17,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProofCacheTest {
-    @TempDir private Path cache;
-    @TempDir private Path exercise;
+    @TempDir
+    private Path cache;
+
+    @TempDir
+    private Path exercise;
 
     private ProofCache on(String sandbox, String go) {
         var toolchain = Toolchain.found(Language.GO, go, Path.of("go"));
-        return new ProofCache(
-                cache,
-                new Environment(sandbox, true, List.of(toolchain), List.of()),
-                Clock.systemUTC());
+        return new ProofCache(cache, new Environment(sandbox, true, List.of(toolchain), List.of()), Clock.systemUTC());
     }
 
     private String key(ProofCache proofs, Class<?> prover) {

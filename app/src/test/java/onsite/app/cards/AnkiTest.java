@@ -52,13 +52,12 @@ class AnkiTest {
         return Pattern.compile(String.join(",", Collections.nCopies(5, field)) + "\n")
                 .matcher(csv)
                 .results()
-                .map(row ->
-                        new AnkiNote(
-                                unquoted(row, 1),
-                                unquoted(row, 2),
-                                unquoted(row, 3),
-                                unquoted(row, 4),
-                                List.of(unquoted(row, 5).split(" "))))
+                .map(row -> new AnkiNote(
+                        unquoted(row, 1),
+                        unquoted(row, 2),
+                        unquoted(row, 3),
+                        unquoted(row, 4),
+                        List.of(unquoted(row, 5).split(" "))))
                 .toList();
     }
 
@@ -68,18 +67,16 @@ class AnkiTest {
 
     @Nested
     class Notes {
-        private final Code code =
-                new Code(Language.JAVA, Side.QUESTION, "if (a < b) x();", "<&>\n  2");
+        private final Code code = new Code(Language.JAVA, Side.QUESTION, "if (a < b) x();", "<&>\n  2");
 
         private AnkiNote note(Kind kind, Code shown) {
-            var card =
-                    new Card(
-                            new Slug("less"),
-                            kind,
-                            List.of("java"),
-                            "What does `a < b` do?",
-                            "It *compares*.",
-                            Optional.of(shown));
+            var card = new Card(
+                    new Slug("less"),
+                    kind,
+                    List.of("java"),
+                    "What does `a < b` do?",
+                    "It *compares*.",
+                    Optional.of(shown));
             return AnkiNotes.of(List.of(new Deck(new Slug("d"), "A::B", Set.of(), List.of(card))))
                     .getFirst();
         }
@@ -91,16 +88,12 @@ class AnkiTest {
             assertThat(note.guid()).isEqualTo("less");
             assertThat(note.deck()).isEqualTo("Onsite::A:B");
             assertThat(note.tags()).containsExactly("java");
-            assertThat(note.front())
-                    .isEqualTo(
-                            """
+            assertThat(note.front()).isEqualTo("""
                             <p>What does <code>a &lt; b</code> do?</p>
                             <pre><code class="language-java">if (a &lt; b) x();
                             </code></pre>
                             """);
-            assertThat(note.back())
-                    .isEqualTo(
-                            """
+            assertThat(note.back()).isEqualTo("""
                             <pre><code>&lt;&amp;&gt;
                               2
                             </code></pre>
@@ -110,10 +103,7 @@ class AnkiTest {
 
         @Test
         void keepCodeOfTheAnswerOffTheFront() {
-            AnkiNote note =
-                    note(
-                            Kind.RECALL,
-                            new Code(code.language(), Side.ANSWER, code.source(), code.prints()));
+            AnkiNote note = note(Kind.RECALL, new Code(code.language(), Side.ANSWER, code.source(), code.prints()));
 
             assertThat(note.front()).doesNotContain("<pre>");
             assertThat(note.back()).contains("x();", "&lt;&amp;&gt;");
@@ -152,9 +142,7 @@ class AnkiTest {
 
         @Test
         void tellsAnkiWhatItsColumnsAre() {
-            assertThat(AnkiCsv.write(List.of()))
-                    .isEqualTo(
-                            """
+            assertThat(AnkiCsv.write(List.of())).isEqualTo("""
                             #separator:Comma
                             #html:true
                             #notetype:Onsite
@@ -167,7 +155,8 @@ class AnkiTest {
 
     @Nested
     class ThePackage {
-        @TempDir private Path folder;
+        @TempDir
+        private Path folder;
 
         private Path unpacked(List<AnkiNote> notes) throws IOException {
             return unpacked(notes, new AnkiHistory(Map.of(), ZoneOffset.UTC));
@@ -180,8 +169,7 @@ class AnkiTest {
             }
             Path collection = folder.resolve("collection.anki2");
             try (var zip = new ZipFile(file.toFile())) {
-                assertThat(zip.stream().map(Object::toString))
-                        .containsExactly("collection.anki2", "media");
+                assertThat(zip.stream().map(Object::toString)).containsExactly("collection.anki2", "media");
                 assertThat(zip.getInputStream(zip.getEntry("media")).readAllBytes())
                         .asString(StandardCharsets.UTF_8)
                         .isEqualTo("{}");
@@ -194,28 +182,24 @@ class AnkiTest {
         void holdsEveryNoteWithItsDeckAndTags() throws IOException {
             Jdbi jdbi = Jdbi.create("jdbc:sqlite:" + unpacked(NOTES));
 
-            List<AnkiNote> found =
-                    jdbi.withHandle(handle -> {
-                        JsonNode decks =
-                                new ObjectMapper()
-                                        .readTree(
-                                                handle.select("select decks from col")
-                                                        .mapTo(String.class)
-                                                        .one());
-                        return handle.select(
-                                        "select guid, did, flds, tags from notes join cards on"
-                                                + " nid = notes.id order by due")
-                                .map((row, _) -> {
-                                    String[] fields = row.getString("flds").split("\u001f");
-                                    return new AnkiNote(
-                                            row.getString("guid"),
-                                            decks.get(row.getString("did")).get("name").asText(),
-                                            fields[0],
-                                            fields[1],
-                                            List.of(row.getString("tags").strip().split(" ")));
-                                })
-                                .list();
-                    });
+            List<AnkiNote> found = jdbi.withHandle(handle -> {
+                JsonNode decks = new ObjectMapper()
+                        .readTree(handle.select("select decks from col")
+                                .mapTo(String.class)
+                                .one());
+                return handle.select("select guid, did, flds, tags from notes join cards on"
+                                + " nid = notes.id order by due")
+                        .map((row, _) -> {
+                            String[] fields = row.getString("flds").split("\u001f");
+                            return new AnkiNote(
+                                    row.getString("guid"),
+                                    decks.get(row.getString("did")).get("name").asText(),
+                                    fields[0],
+                                    fields[1],
+                                    List.of(row.getString("tags").strip().split(" ")));
+                        })
+                        .list();
+            });
 
             assertThat(found).isEqualTo(NOTES);
         }
@@ -227,37 +211,26 @@ class AnkiTest {
             AnkiHistory history;
             try (Store store = Store.open(folder.resolve("onsite.db"))) {
                 DoneLog log = store.journal().done();
-                log.add(
-                        Done.rated(
-                                card,
-                                Rating.EASY,
-                                Duration.ofSeconds(4),
-                                NOW.minus(Duration.ofDays(2))));
+                log.add(Done.rated(card, Rating.EASY, Duration.ofSeconds(4), NOW.minus(Duration.ofDays(2))));
                 log.add(Done.rated(card, Rating.AGAIN, Duration.ZERO, NOW));
                 log.takeBack(log.lastCard().orElseThrow(), NOW);
                 history = AnkiHistory.of(log, scheduler, ZoneOffset.UTC);
             }
-            long days =
-                    scheduler
-                            .review(Optional.empty(), Rating.EASY, NOW.minus(Duration.ofDays(2)))
-                            .interval()
-                            .toDays();
+            long days = scheduler
+                    .review(Optional.empty(), Rating.EASY, NOW.minus(Duration.ofDays(2)))
+                    .interval()
+                    .toDays();
 
-            Jdbi.create("jdbc:sqlite:" + unpacked(NOTES.subList(0, 2), history))
-                    .useHandle(handle -> {
-                        assertThat(
-                                        handle.select(
-                                                        "select concat_ws(' ', ease, ivl, time) from revlog")
-                                                .mapTo(String.class)
-                                                .list())
-                                .containsExactly("4 " + days + " 4000");
-                        assertThat(
-                                        handle.select(
-                                                        "select concat_ws(' ', type, due, reps) from cards order by id")
-                                                .mapTo(String.class)
-                                                .list())
-                                .containsExactly("2 " + (days - 2) + " 1", "0 2 0");
-                    });
+            Jdbi.create("jdbc:sqlite:" + unpacked(NOTES.subList(0, 2), history)).useHandle(handle -> {
+                assertThat(handle.select("select concat_ws(' ', ease, ivl, time) from revlog")
+                                .mapTo(String.class)
+                                .list())
+                        .containsExactly("4 " + days + " 4000");
+                assertThat(handle.select("select concat_ws(' ', type, due, reps) from cards order by id")
+                                .mapTo(String.class)
+                                .list())
+                        .containsExactly("2 " + (days - 2) + " 1", "0 2 0");
+            });
         }
 
         @Test
@@ -265,21 +238,22 @@ class AnkiTest {
             Jdbi jdbi = Jdbi.create("jdbc:sqlite:" + unpacked(NOTES.subList(0, 3)));
 
             jdbi.useHandle(handle -> {
-                assertThat(handle.select("select ver from col").mapTo(Integer.class).one())
+                assertThat(handle.select("select ver from col")
+                                .mapTo(Integer.class)
+                                .one())
                         .isEqualTo(11);
-                JsonNode types =
-                        new ObjectMapper()
-                                .readTree(
-                                        handle.select("select models from col")
-                                                .mapTo(String.class)
-                                                .one());
-                for (String type :
-                        handle.select("select distinct mid from notes")
+                JsonNode types = new ObjectMapper()
+                        .readTree(handle.select("select models from col")
                                 .mapTo(String.class)
-                                .list()) {
+                                .one());
+                for (String type : handle.select("select distinct mid from notes")
+                        .mapTo(String.class)
+                        .list()) {
                     assertThat(types.get(type).get("id").asText()).isEqualTo(type);
                 }
-                assertThat(handle.select("pragma integrity_check").mapTo(String.class).one())
+                assertThat(handle.select("pragma integrity_check")
+                                .mapTo(String.class)
+                                .one())
                         .isEqualTo("ok");
             });
         }
@@ -287,16 +261,13 @@ class AnkiTest {
         @Test
         void sumsTheWordsOfTheFront() throws IOException {
             // SHA-1 of "abc" begins with a9993e36 (FIPS 180)
-            Path collection =
-                    unpacked(List.of(new AnkiNote("g", "d", "<p>abc</p>\n", "b", List.of())));
+            Path collection = unpacked(List.of(new AnkiNote("g", "d", "<p>abc</p>\n", "b", List.of())));
 
-            assertThat(
-                            Jdbi.create("jdbc:sqlite:" + collection)
-                                    .<Long, RuntimeException>withHandle(handle ->
-                                            handle.select(
-                                                            "select csum from notes where sfld = 'abc'")
-                                                    .mapTo(Long.class)
-                                                    .one()))
+            assertThat(Jdbi.create("jdbc:sqlite:" + collection)
+                            .<Long, RuntimeException>withHandle(
+                                    handle -> handle.select("select csum from notes where sfld = 'abc'")
+                                            .mapTo(Long.class)
+                                            .one()))
                     .isEqualTo(0xa9993e36L);
         }
     }

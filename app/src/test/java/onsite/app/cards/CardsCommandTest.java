@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class CardsCommandTest {
     private static final Path CONTENT = TestContent.FEW;
-    private static final String TWO_CARDS =
-            """
+    private static final String TWO_CARDS = """
             name: Two
             cards:
               - id: right
@@ -45,7 +44,8 @@ class CardsCommandTest {
                 answer: So.
             """;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private Ran run(Path content, String... words) {
         return Ran.of(
@@ -85,10 +85,9 @@ class CardsCommandTest {
         JsonNode list = new ObjectMapper().readTree(ran.out());
         assertThat(list).hasSize(1);
         assertThat(list.get(0).toString())
-                .isEqualTo(
-                        "{\"id\":\"wrong\",\"deck\":\"two\",\"kind\":\"recall\",\"topics\":[\"a\",\"b\"],"
-                                + "\"question\":\"How?\",\"answer\":\"So.\",\"code\":{\"language\":\"python\","
-                                + "\"with\":\"answer\",\"source\":\"print(1 + 1)\",\"prints\":\"11\"}}");
+                .isEqualTo("{\"id\":\"wrong\",\"deck\":\"two\",\"kind\":\"recall\",\"topics\":[\"a\",\"b\"],"
+                        + "\"question\":\"How?\",\"answer\":\"So.\",\"code\":{\"language\":\"python\","
+                        + "\"with\":\"answer\",\"source\":\"print(1 + 1)\",\"prints\":\"11\"}}");
     }
 
     @Test
@@ -119,13 +118,17 @@ class CardsCommandTest {
 
         assertThat(run(CONTENT, "cards", "--topic", "knitting"))
                 .satisfies(ran -> assertThat(ran.exit()).isEqualTo(2))
-                .satisfies(ran ->
-                        assertThat(ran.err())
-                                .startsWith("No card has the topic 'knitting'. Use one of ")
-                                .hasLineCount(1));
+                .satisfies(ran -> assertThat(ran.err())
+                        .startsWith("No card has the topic 'knitting'. Use one of ")
+                        .hasLineCount(1));
         assertThat(run(empty, "cards").err()).startsWith("There are no cards at " + empty);
         assertThat(run(CONTENT, "cards", "export").exit()).isEqualTo(2);
-        assertThat(run(CONTENT, "cards", "export", "--csv", directory.resolve("no/x").toString()))
+        assertThat(run(
+                        CONTENT,
+                        "cards",
+                        "export",
+                        "--csv",
+                        directory.resolve("no/x").toString()))
                 .satisfies(ran -> assertThat(ran.exit()).isEqualTo(2))
                 .satisfies(ran -> assertThat(ran.err()).contains("no/x can't be written: "));
     }

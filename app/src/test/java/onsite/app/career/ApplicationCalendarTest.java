@@ -31,7 +31,9 @@ class ApplicationCalendarTest {
     private static final Appointment CODING = interview("Coding", 3);
     private static final Appointment DESIGN = interview("Design", 20);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Store store;
     private Applications applications;
 
@@ -49,8 +51,7 @@ class ApplicationCalendarTest {
     }
 
     private static Appointment interview(String words, int days) {
-        return new Appointment(
-                Appointment.Kind.INTERVIEW, TODAY.plusDays(days), Optional.empty(), words);
+        return new Appointment(Appointment.Kind.INTERVIEW, TODAY.plusDays(days), Optional.empty(), words);
     }
 
     private void enter(Appointment... dates) {
@@ -58,8 +59,7 @@ class ApplicationCalendarTest {
     }
 
     private String file(LocalDate day) {
-        return ApplicationCalendar.of(
-                applications.board(ZoneOffset.UTC, day), applications.revision(), NOW);
+        return ApplicationCalendar.of(applications.board(ZoneOffset.UTC, day), applications.revision(), NOW);
     }
 
     private List<VEvent> events(LocalDate day) {

@@ -29,31 +29,20 @@ class ApplicationTableTest {
 
     @Test
     void aSpreadsheetIsReadHoweverItWasSaved(@TempDir Path folder) {
-        String table =
-                """
+        String table = """
                 My job search;;
                 Salary;Job title;Company Name;Applied;URL;Interview;Time
                 "90k; bonus";SRE;Müller, Söhne;13/10/2026;example.com/1;03/12/2026;2pm
                 ;;;;;;
-                """
-                        .replace("\n", "\r\n");
+                """.replace("\n", "\r\n");
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
             for (String charset : List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252")) {
                 Journal journal = store.journal(store.person(charset, Instant.EPOCH));
-                var read =
-                        new ApplicationTable(
-                                SavedText.decode(table.getBytes(Charset.forName(charset))),
-                                new Corrections(),
-                                TODAY);
-                assertThat(
-                                read.addTo(
-                                        journal,
-                                        ZoneOffset.UTC,
-                                        Instant.parse("2026-11-09T12:00:00Z"),
-                                        new Random(1)))
+                var read = new ApplicationTable(
+                        SavedText.decode(table.getBytes(Charset.forName(charset))), new Corrections(), TODAY);
+                assertThat(read.addTo(journal, ZoneOffset.UTC, Instant.parse("2026-11-09T12:00:00Z"), new Random(1)))
                         .containsExactly(
-                                "Added 1 application.",
-                                "Skipped line 1, \"My job search\": it's above the header.");
+                                "Added 1 application.", "Skipped line 1, \"My job search\": it's above the header.");
 
                 Tracked added = journal.applications().all(ZoneOffset.UTC).getFirst();
                 assertThat(added.company()).isEqualTo("Müller, Söhne");
@@ -81,17 +70,9 @@ class ApplicationTableTest {
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
             Journal journal = store.journal(store.person("Anna", Instant.EPOCH));
             var table =
-                    new ApplicationTable(
-                            "Company,Contact,Stage\nAcme,jo@example.com,onsite",
-                            new Corrections(),
-                            TODAY);
+                    new ApplicationTable("Company,Contact,Stage\nAcme,jo@example.com,onsite", new Corrections(), TODAY);
 
-            assertThat(
-                            table.addTo(
-                                    journal,
-                                    ZoneOffset.UTC,
-                                    Instant.parse("2026-11-09T12:00:00Z"),
-                                    new Random(1)))
+            assertThat(table.addTo(journal, ZoneOffset.UTC, Instant.parse("2026-11-09T12:00:00Z"), new Random(1)))
                     .anyMatch(each -> each.contains("count from today"));
             var added = journal.applications().all(ZoneOffset.UTC).getFirst().now();
             assertThat(added.contact()).isEmpty();
@@ -101,22 +82,11 @@ class ApplicationTableTest {
 
     @Test
     void everyMistakeNamesItsLineAndTheFix() {
-        assertThat(
-                        problems(
-                                "Company,Role,Stage\nAcme, Inc.,SRE,\nMeta,SRE,hired?\n,SRE,\n\"Uber,SRE,\n"))
+        assertThat(problems("Company,Role,Stage\nAcme, Inc.,SRE,\nMeta,SRE,hired?\n,SRE,\n\"Uber,SRE,\n"))
                 .satisfiesExactly(
-                        each ->
-                                assertThat(each)
-                                        .startsWith(
-                                                "Line 2: It has 4 values for 3 columns. Remove"),
-                        each ->
-                                assertThat(each)
-                                        .startsWith("Line 3, Stage: ")
-                                        .contains("Use applied"),
-                        each ->
-                                assertThat(each)
-                                        .isEqualTo(
-                                                "Line 4, Company: Enter the name of the company."),
+                        each -> assertThat(each).startsWith("Line 2: It has 4 values for 3 columns. Remove"),
+                        each -> assertThat(each).startsWith("Line 3, Stage: ").contains("Use applied"),
+                        each -> assertThat(each).isEqualTo("Line 4, Company: Enter the name of the company."),
                         each -> assertThat(each).startsWith("Line 5: A quote opens"));
         assertThat(problems("Acme, SRE, Oct 5\nMeta")).isEmpty();
     }
@@ -124,24 +94,19 @@ class ApplicationTableTest {
     @Test
     void cellsComeBackAsTheyWereWrittenAndNoTextBreaksTheReader() {
         var random = new Random(7);
-        Supplier<String> text =
-                () ->
-                        random.ints(random.nextInt(8), 0, 9)
-                                .mapToObj(i -> "a1/,;\"\n\t ".substring(i, i + 1))
-                                .collect(Collectors.joining());
+        Supplier<String> text = () -> random.ints(random.nextInt(8), 0, 9)
+                .mapToObj(i -> "a1/,;\"\n\t ".substring(i, i + 1))
+                .collect(Collectors.joining());
         for (int i = 0; i < 500; i++) {
-            List<List<String>> rows =
-                    Stream.generate(() ->
-                                    List.of("x" + text.get().stripTrailing(), text.get().strip()))
-                            .limit(3)
-                            .toList();
-            String csv =
-                    rows.stream()
-                            .map(row ->
-                                    row.stream()
-                                            .map(cell -> '"' + cell.replace("\"", "\"\"") + '"')
-                                            .collect(Collectors.joining(",")))
-                            .collect(Collectors.joining("\r\n"));
+            List<List<String>> rows = Stream.generate(() ->
+                            List.of("x" + text.get().stripTrailing(), text.get().strip()))
+                    .limit(3)
+                    .toList();
+            String csv = rows.stream()
+                    .map(row -> row.stream()
+                            .map(cell -> '"' + cell.replace("\"", "\"\"") + '"')
+                            .collect(Collectors.joining(",")))
+                    .collect(Collectors.joining("\r\n"));
 
             assertThat(Csv.rows(csv, ',').stream().map(Csv.Row::cells).toList()).isEqualTo(rows);
             assertThat(problems("Company,Applied\nx" + text.get() + text.get()))

@@ -35,10 +35,10 @@ import picocli.CommandLine;
 /// Files in the layouts of job trackers.
 class TrackersTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 12, 26);
-    private static final Clock CLOCK =
-            Clock.fixed(Instant.parse("2026-12-26T12:00:00Z"), ZoneOffset.UTC);
+    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-12-26T12:00:00Z"), ZoneOffset.UTC);
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private static String file(String name) throws IOException {
         return Files.readString(Path.of("src/test/resources/onsite/app/career", name));
@@ -53,48 +53,34 @@ class TrackersTest {
         assertThat(table.refusal()).isEmpty();
         assertThat(table.problems()).isEmpty();
         return table.listed().stream()
-                .map(each ->
-                        each.application().company()
-                                + " "
-                                + new Status(
-                                                each.application().stage(),
-                                                each.application().outcome())
-                                        .id()
-                                + " "
-                                + each.on())
+                .map(each -> each.application().company()
+                        + " "
+                        + new Status(
+                                        each.application().stage(),
+                                        each.application().outcome())
+                                .id()
+                        + " "
+                        + each.on())
                 .toList();
     }
 
     private Ran run(String text, String... options) throws IOException {
         String file = Files.writeString(home.resolve("jobs.csv"), text).toString();
-        String[] words =
-                Stream.concat(Stream.of("applications", file), Stream.of(options))
-                        .toArray(String[]::new);
-        return Ran.of(
-                Map.of("ONSITE_HOME", home.toString()),
-                home,
-                home,
-                Optional.empty(),
-                CLOCK,
-                port -> port,
-                words);
+        String[] words = Stream.concat(Stream.of("applications", file), Stream.of(options))
+                .toArray(String[]::new);
+        return Ran.of(Map.of("ONSITE_HOME", home.toString()), home, home, Optional.empty(), CLOCK, port -> port, words);
     }
 
     private void type(String text, String keys) throws IOException {
         var out = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
         Map<String, String> environment = Map.of("ONSITE_HOME", home.toString());
         var terminal = Terminal.of(out, out, false, false, environment);
-        var surroundings =
-                new Surroundings(
-                        terminal, environment, home, home, Optional.empty(), CLOCK, List.of());
+        var surroundings = new Surroundings(terminal, environment, home, home, Optional.empty(), CLOCK, List.of());
         var command =
-                new ApplicationsCommand(
-                        surroundings, Optional.of(new ByteArrayInputStream(keys.getBytes(UTF_8))));
-        assertThat(
-                        new CommandLine(command)
-                                .execute(
-                                        Files.writeString(home.resolve("jobs.csv"), text)
-                                                .toString()))
+                new ApplicationsCommand(surroundings, Optional.of(new ByteArrayInputStream(keys.getBytes(UTF_8))));
+        assertThat(new CommandLine(command)
+                        .execute(Files.writeString(home.resolve("jobs.csv"), text)
+                                .toString()))
                 .isZero();
     }
 
@@ -107,14 +93,11 @@ class TrackersTest {
     @Test
     void linkedInsEmailIsTheApplicantsAndItsMonthComesFirst() throws IOException {
         String text = file("linkedin.csv");
-        assertThat(read(text))
-                .containsExactly("Larkspur applied 2026-12-14", "Ferrow, Inc. applied 2026-12-03");
+        assertThat(read(text)).containsExactly("Larkspur applied 2026-12-14", "Ferrow, Inc. applied 2026-12-03");
         assertThat(table(text).listed().toString()).doesNotContain("me@example.org", "555-0142");
         assertThat(read(text.replace("12/14/26, 4:05 PM", "12/4/26, 4:05\u202fPM")))
                 .contains("Larkspur applied 2026-12-04");
-        assertThat(
-                        read(
-                                "Saved Date,Job Url,Job Title,Company Name\n\"12/3/26, 9:40 AM\",,SRE,Acme"))
+        assertThat(read("Saved Date,Job Url,Job Title,Company Name\n\"12/3/26, 9:40 AM\",,SRE,Acme"))
                 .containsExactly("Acme saved 2026-12-26");
     }
 
@@ -168,26 +151,26 @@ class TrackersTest {
 
     @Test
     void simplifyAndNotionAreRead() throws IOException {
-        run(
-                """
+        run("""
                 Job Title,Company Name,Job URL,Applied Date,Status,Status Date,Archived
                 SRE,Acme,N/A,2026-11-02T09:30:00.000Z,INTERVIEWING,2026-11-20,No
                 """);
         assertThat(stored().getFirst().since()).hasToString("2026-11-20");
-        assertThat(
-                        read(
-                                """
+        assertThat(read("""
                                 \ufeffName,Position,Stage,Status,Date applied
                                 Acme (https://www.notion.so/Acme-1),SRE,Onsite,Rejected,"December 3, 2026 2:00 PM (GMT+1)"
-                                """))
-                .containsExactly("Acme rejected-onsite 2026-12-03");
+                                """)).containsExactly("Acme rejected-onsite 2026-12-03");
         assertThat(read("Company\tApplied?\tDate\nAcme\tYes\tDec 3\nMeta\tNo\t\n"))
                 .containsExactly("Acme applied 2026-12-03", "Meta saved 2026-12-26");
     }
 
     @Test
     void anInterviewWithoutAYearFollowsTheApplication() throws IOException {
-        assertThat(table(file("past-interview.csv")).listed().getFirst().application().dates())
+        assertThat(table(file("past-interview.csv"))
+                        .listed()
+                        .getFirst()
+                        .application()
+                        .dates())
                 .map(each -> each.date() + " " + each.time().orElseThrow())
                 .containsExactly("2026-12-10 14:00");
         assertThat(table("Company,Interview\nAcme,Nov 10").problems())
@@ -207,8 +190,7 @@ class TrackersTest {
 
     @Test
     void aMarkdownTableIsRead() throws IOException {
-        assertThat(read(file("markdown-table.csv")))
-                .containsExactly("Harbor Tea applied 2026-12-03");
+        assertThat(read(file("markdown-table.csv"))).containsExactly("Harbor Tea applied 2026-12-03");
         assertThat(
                         read(
                                 "# Jobs\n\nCompany | Applied\n:-- | --:\n**[A \\| B](https://example.org)** | Dec 3\n\nMore soon\n"))
@@ -219,21 +201,17 @@ class TrackersTest {
     void anUnknownHeaderIsAQuestion() throws IOException {
         String text = file("unknown-header.csv");
         Ran.assertRefused(run(text), "Firma, Stelle? Add --column NAME=company, or --no-header");
-        assertThat(run(text, "--column", "firma=company", "--dry-run").out())
-                .containsPattern("Firma +Company");
+        assertThat(run(text, "--column", "firma=company", "--dry-run").out()).containsPattern("Firma +Company");
         assertThat(stored()).isEmpty();
 
         run(text, "--column", "Firma=company");
         run("Acme,SRE\nMeta,SRE", "--no-header");
-        assertThat(stored())
-                .map(Tracked::company)
-                .containsExactlyInAnyOrder("Harbor Tea", "Acme", "Meta");
+        assertThat(stored()).map(Tracked::company).containsExactlyInAnyOrder("Harbor Tea", "Acme", "Meta");
     }
 
     @Test
     void aScriptAddsWhatIsClearAndNamesTheRest() throws IOException {
-        String text =
-                "Company,Status,Applied\nAcme,Applied,Dec 3\nMeta,Closed,Dec 3\nUber,Applied,3/11/2026\n";
+        String text = "Company,Status,Applied\nAcme,Applied,Dec 3\nMeta,Closed,Dec 3\nUber,Applied,3/11/2026\n";
         Ran ran = run(text);
         assertThat(ran.exit()).isEqualTo(2);
         assertThat(ran.out()).contains("Added 1 application.");
@@ -265,8 +243,7 @@ class TrackersTest {
             LocalDate later = TODAY.plusDays(days);
             assertThat(new Board(saved, later).followUps()).isEmpty();
             assertThat(saved.getFirst().isSilent(later)).isFalse();
-            assertThat(Odds.of(saved, later))
-                    .allMatch(odds -> odds.decided() + odds.waiting() == 0);
+            assertThat(Odds.of(saved, later)).allMatch(odds -> odds.decided() + odds.waiting() == 0);
         }
         run("Company,Status\nMeta,Signed\n");
         assertThat(new Board(stored(), TODAY).followUps()).isEmpty();
@@ -281,9 +258,7 @@ class TrackersTest {
         run(header + again + first);
         run(header + first + again + again);
 
-        assertThat(stored())
-                .map(each -> each.since().toString())
-                .containsExactlyInAnyOrder("2026-03-01", "2026-11-01");
+        assertThat(stored()).map(each -> each.since().toString()).containsExactlyInAnyOrder("2026-03-01", "2026-11-01");
     }
 
     @Test
@@ -295,33 +270,31 @@ class TrackersTest {
     @Test
     void noTextBreaksTheReader() {
         var random = new Random(3);
-        List<String> parts =
-                List.of(
-                        "Company",
-                        "Status",
-                        "Interview",
-                        "Applied",
-                        "Total",
-                        "Offer",
-                        "13/1",
-                        "0/0/00",
-                        "2pm",
-                        "Acme",
-                        ",",
-                        ",",
-                        "\n",
-                        "\n",
-                        "|",
-                        "---",
-                        "\"",
-                        "\t",
-                        " ",
-                        "[a](http://b.c)");
+        List<String> parts = List.of(
+                "Company",
+                "Status",
+                "Interview",
+                "Applied",
+                "Total",
+                "Offer",
+                "13/1",
+                "0/0/00",
+                "2pm",
+                "Acme",
+                ",",
+                ",",
+                "\n",
+                "\n",
+                "|",
+                "---",
+                "\"",
+                "\t",
+                " ",
+                "[a](http://b.c)");
         for (int i = 0; i < 1000; i++) {
-            String text =
-                    random.ints(random.nextInt(25), 0, parts.size())
-                            .mapToObj(parts::get)
-                            .collect(Collectors.joining());
+            String text = random.ints(random.nextInt(25), 0, parts.size())
+                    .mapToObj(parts::get)
+                    .collect(Collectors.joining());
             ApplicationTable table = table(text);
             assertThat(table.problems()).as(text).allMatch(each -> each.startsWith("Line "));
             assertThat(table.listed())
@@ -332,18 +305,14 @@ class TrackersTest {
 
     @Test
     void eachStageMayHaveItsOwnColumn() {
-        String text =
-                """
+        String text = """
                 Company,Applied,Onsite,Offer?,Rejection date
                 Acme,Dec 3,TRUE,TRUE,
                 Bolt,Dec 3,TRUE,FALSE,Dec 20
                 Cog,Dec 3,FALSE,FALSE,
                 """;
         assertThat(read(text))
-                .containsExactly(
-                        "Acme offer 2026-12-03",
-                        "Bolt rejected-onsite 2026-12-03",
-                        "Cog applied 2026-12-03");
+                .containsExactly("Acme offer 2026-12-03", "Bolt rejected-onsite 2026-12-03", "Cog applied 2026-12-03");
         assertThat(table(text).listed().get(1).application().notes()).contains("Dec 20");
     }
 
@@ -352,12 +321,7 @@ class TrackersTest {
         assertThat(read("Company,Applied\nRejected,\nAcme,Nov 3\nDecember,\nBolt,Dec 3"))
                 .containsExactly("Acme rejected 2026-11-03", "Bolt applied 2026-12-03");
         String table = "|Company|Applied|\n|-|-|\n|Acme|Dec 3|\n";
-        assertThat(
-                        read(
-                                "## Offers\n"
-                                        + table
-                                        + "## Rejected\nOh well\n"
-                                        + table.replace("Acme", "Bolt")))
+        assertThat(read("## Offers\n" + table + "## Rejected\nOh well\n" + table.replace("Acme", "Bolt")))
                 .containsExactly("Acme offer 2026-12-03", "Bolt rejected 2026-12-03");
         assertThat(read("# Interviews\n" + table)).containsExactly("Acme applied 2026-12-03");
     }
@@ -365,8 +329,7 @@ class TrackersTest {
     @Test
     void applyingAgainIsAnotherApplicationButARepeatedLineIsNot() throws IOException {
         String text = "Company,Applied,Status\nAcme,Mar 3,Rejected\nAcme,Dec 3,Onsite\n";
-        assertThat(read(text))
-                .containsExactly("Acme rejected 2026-03-03", "Acme onsite 2026-12-03");
+        assertThat(read(text)).containsExactly("Acme rejected 2026-03-03", "Acme onsite 2026-12-03");
         assertThat(run(text + "Acme,Dec 3,Onsite\n", "--dry-run").out())
                 .contains("Skipped line 4", "line 3 has the same", "Found 2 applications.");
     }
@@ -391,7 +354,6 @@ class TrackersTest {
     void anInterviewWithoutADateGoesIntoTheNotes() {
         String text = "Company,Date Sent,Response,Interview Date\nAcme,Dec 3,Onsite,TBD";
         assertThat(read(text)).containsExactly("Acme onsite 2026-12-03");
-        assertThat(table(text).listed().getFirst().application().notes())
-                .isEqualTo("Interview Date: TBD");
+        assertThat(table(text).listed().getFirst().application().notes()).isEqualTo("Interview Date: TBD");
     }
 }

@@ -40,8 +40,9 @@ class PoolTest {
     @ParameterizedTest
     @EnumSource(Language.class)
     void aboutAThirdIsRightAndNoProblemComesTwice(Language language) {
-        List<List<Specimen>> rounds =
-                IntStream.range(0, 200).mapToObj(seed -> draw(language, seed * 7919)).toList();
+        List<List<Specimen>> rounds = IntStream.range(0, 200)
+                .mapToObj(seed -> draw(language, seed * 7919))
+                .toList();
         for (List<Specimen> round : rounds) {
             assertThat(round).extracting(Specimen::exercise).hasSize(5).doesNotHaveDuplicates();
             assertThat(round).filteredOn(it -> it.flaw() == Flaw.NONE).hasSizeLessThan(4);
@@ -53,21 +54,19 @@ class PoolTest {
     @Test
     void problemsThatTheCandidateKnowsComeFirst() {
         ExerciseId known = ExerciseId.of("contains-duplicate");
-        assertThat(
-                        POOL.draw(Language.PYTHON, Set.of(), known::equals, new Random(1))
-                                .getFirst()
-                                .exercise())
+        assertThat(POOL.draw(Language.PYTHON, Set.of(), known::equals, new Random(1))
+                        .getFirst()
+                        .exercise())
                 .isEqualTo(known);
     }
 
     @Test
     void programsThatCannotBeJudgedFairlyAreLeftOut() {
-        List<String> keys =
-                Stream.of("duplicate-in-window", "burrows-wheeler", "pick-game")
-                        .map(slug -> CATALOG.problem(ExerciseId.of(slug)).orElseThrow())
-                        .flatMap(problem -> ReviewRule.readable(problem).stream())
-                        .map(Specimen::key)
-                        .toList();
+        List<String> keys = Stream.of("duplicate-in-window", "burrows-wheeler", "pick-game")
+                .map(slug -> CATALOG.problem(ExerciseId.of(slug)).orElseThrow())
+                .flatMap(problem -> ReviewRule.readable(problem).stream())
+                .map(Specimen::key)
+                .toList();
         assertThat(keys)
                 .allMatch(key -> key.contains("duplicate-in-window"))
                 .anyMatch(key -> key.endsWith("keeps_the_first_position.py"))
@@ -78,7 +77,8 @@ class PoolTest {
     void noKataIsReviewedWhoseStatementIsAboutOtherCode() {
         var katas = Katas.read(CONTENT).katas();
         assertThat(Pool.ofKatas(katas.values()).programs())
-                .extracting(it -> requireNonNull(katas.get(it.exercise().slug())).statement())
+                .extracting(
+                        it -> requireNonNull(katas.get(it.exercise().slug())).statement())
                 .isNotEmpty()
                 .noneMatch(text -> text.contains("fix it"));
     }
@@ -86,53 +86,44 @@ class PoolTest {
     @ParameterizedTest
     @CsvSource({"f, true", "this.f, true", "other.f, false"})
     void recursionIsPlainlySlow(String call, boolean isPlain) {
-        String source =
-                "class Solution {\n    int f(int n) {\n        return %s(n - 1);\n    }\n}"
-                        .formatted(call);
-        var program =
-                new Specimen(
-                        ExerciseId.of("two-sum"), "a", Language.JAVA, source, Flaw.SLOW, "", "");
+        String source = "class Solution {\n    int f(int n) {\n        return %s(n - 1);\n    }\n}".formatted(call);
+        var program = new Specimen(ExerciseId.of("two-sum"), "a", Language.JAVA, source, Flaw.SLOW, "", "");
         assertThat(ReviewRule.isPlainlySlow(program)).isEqualTo(isPlain);
     }
 
     @Test
     void aNameFromTheCodeKeepsItsSpelling() {
-        assertThat(Uncommented.of("# Wrong: most_common keeps ties.\n", Language.PYTHON).about())
+        assertThat(Uncommented.of("# Wrong: most_common keeps ties.\n", Language.PYTHON)
+                        .about())
                 .isEqualTo("most_common keeps ties.");
     }
 
     @Test
     void commentsGoAndLiteralsStay() {
-        Uncommented java =
-                Uncommented.of(
-                        "// Wrong: skips\n// the last.\nString s = \"//$1\"; // why\n/* a\nb */\nchar c = '\"'; // \"\n",
-                        Language.JAVA);
+        Uncommented java = Uncommented.of(
+                "// Wrong: skips\n// the last.\nString s = \"//$1\"; // why\n/* a\nb */\nchar c = '\"'; // \"\n",
+                Language.JAVA);
         assertThat(java.source()).isEqualTo("String s = \"//$1\";\nchar c = '\"';");
         assertThat(java.about()).isEqualTo("Skips the last.");
-        assertThat(
-                        Uncommented.of(
-                                        "def f():\n    \"\"\"Why.\"\"\"\n    return '#' // 2  # half\n",
-                                        Language.PYTHON)
-                                .source())
+        assertThat(Uncommented.of("def f():\n    \"\"\"Why.\"\"\"\n    return '#' // 2  # half\n", Language.PYTHON)
+                        .source())
                 .isEqualTo("def f():\n    return '#' // 2");
     }
 
     @Test
     void randomCodeKeepsEverythingButItsComments() {
-        List<String> code =
-                List.of("a = 1", "s = \"x // y # z\"", "t = '\\''", "u = \"\\\\\"", "v = \"$0\"");
+        List<String> code = List.of("a = 1", "s = \"x // y # z\"", "t = '\\''", "u = \"\\\\\"", "v = \"$0\"");
         var random = new Random(5);
         for (int i = 0; i < 300; i++) {
             Language language = List.of(Language.values()).get(i % 3);
             String comment = (language == Language.PYTHON ? " # " : " // ") + "it's \"odd";
-            List<String> lines = random.ints(6, 0, code.size()).mapToObj(code::get).toList();
+            List<String> lines =
+                    random.ints(6, 0, code.size()).mapToObj(code::get).toList();
             var text = new StringBuilder();
-            lines.forEach(line ->
-                    text.append(line)
-                            .append(List.of("", comment, "\n" + comment).get(random.nextInt(3)))
-                            .append('\n'));
-            assertThat(Uncommented.of(text.toString(), language).source())
-                    .isEqualTo(String.join("\n", lines));
+            lines.forEach(line -> text.append(line)
+                    .append(List.of("", comment, "\n" + comment).get(random.nextInt(3)))
+                    .append('\n'));
+            assertThat(Uncommented.of(text.toString(), language).source()).isEqualTo(String.join("\n", lines));
         }
     }
 }

@@ -17,15 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReviewTest {
     @Test
     void anAnswerCountsEvenIfTheRunThatIllustratesItFails() {
-        var program =
-                new Specimen(
-                        ExerciseId.of("two-sum"), "a", Language.GO, "code", Flaw.WRONG, "", "");
-        var proofs =
-                new Proofs(
-                        program,
-                        (_, _, _) -> {
-                            throw new IllegalArgumentException("Go isn't installed.");
-                        });
+        var program = new Specimen(ExerciseId.of("two-sum"), "a", Language.GO, "code", Flaw.WRONG, "", "");
+        var proofs = new Proofs(program, (_, _, _) -> {
+            throw new IllegalArgumentException("Go isn't installed.");
+        });
         var fields = new HashMap<>(proofs.ofFlaw(Optional.empty()));
         fields.put("claim", "wrong");
         var review = new Review(program);
@@ -50,18 +45,9 @@ class ReviewTest {
         "SLOW, slow, n^2, '', CAUGHT",
         "SLOW, slow, 2^n, '', UNPROVEN"
     })
-    void onlyAProvenClaimIsACatch(
-            Flaw flaw, String claim, String growth, String fails, Outcome outcome) {
+    void onlyAProvenClaimIsACatch(Flaw flaw, String claim, String growth, String fails, Outcome outcome) {
         var review =
-                new Review(
-                        new Specimen(
-                                ExerciseId.of("two-sum"),
-                                "a",
-                                Language.GO,
-                                "code",
-                                flaw,
-                                "",
-                                "n^2 log n"));
+                new Review(new Specimen(ExerciseId.of("two-sum"), "a", Language.GO, "code", flaw, "", "n^2 log n"));
         review.answered(Map.of("claim", claim, "growth", growth, "fails", fails), Duration.ZERO);
         assertThat(review.outcome()).contains(outcome);
     }

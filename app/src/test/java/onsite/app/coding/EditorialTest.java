@@ -63,8 +63,7 @@ class EditorialTest {
         assertThat(drawing.steps().getFirst().note()).isEqualTo("13");
         assertThat(drawing.steps().getFirst().picture().description())
                 .isEqualTo("Array: 3, 5, 8. Marked: 5, 8. left is at index 1. right is at index 2");
-        assertThat(description("tree", "4 7 2 . 5"))
-                .isEqualTo("Tree: 7 has right 5; 4 has left 7 and right 2");
+        assertThat(description("tree", "4 7 2 . 5")).isEqualTo("Tree: 7 has right 5; 4 has left 7 and right 2");
         assertThat(description("graph", "a b\na>b:3")).isEqualTo("Graph: a to b, 3");
         assertThat(description("grid", ": x:\ny: 4")).isEqualTo("Grid: x:; y: 4");
     }

@@ -10,18 +10,15 @@ import org.junit.jupiter.api.Test;
 
 class InputHelpTest {
     private static String help(String method) {
-        return InputHelp.of(
-                new Signature.Function(Method.parse(method), new Signature.Answer.Returned()));
+        return InputHelp.of(new Signature.Function(Method.parse(method), new Signature.Answer.Returned()));
     }
 
     @Test
     void explainsTreesAndListsWhereverTheyAre() {
         assertThat(help("invert(root: TreeNode) -> TreeNode"))
-                .isEqualTo(
-                        "Write a tree level by level, with null for a missing child. An empty tree is [].");
+                .isEqualTo("Write a tree level by level, with null for a missing child. An empty tree is [].");
         assertThat(help("merge(lists: ListNode[], k: int) -> ListNode"))
-                .isEqualTo(
-                        "Write one argument per line. Write a linked list as its values. An empty list is [].");
+                .isEqualTo("Write one argument per line. Write a linked list as its values. An empty list is [].");
     }
 
     @Test
@@ -31,11 +28,8 @@ class InputHelpTest {
 
     @Test
     void explainsTheCallsOfAClass() {
-        var trie =
-                new Signature.ClassOf(
-                        "Trie", List.of(), List.of(Method.parse("insert(word: string)")));
+        var trie = new Signature.ClassOf("Trie", List.of(), List.of(Method.parse("insert(word: string)")));
         assertThat(InputHelp.of(trie))
-                .isEqualTo(
-                        "Write one call per line, starting with the constructor. Put strings in double quotes.");
+                .isEqualTo("Write one call per line, starting with the constructor. Put strings in double quotes.");
     }
 }

@@ -42,15 +42,12 @@ class JudgementJsonTest {
         String text = JudgementJson.write(judgement).toString();
 
         assertThat(JudgementJson.text(judgement)).isEqualTo(text);
-        assertThat(JudgementJson.of("a", judgement))
-                .hasToString("{\"id\":\"a\"," + text.substring(1));
+        assertThat(JudgementJson.of("a", judgement)).hasToString("{\"id\":\"a\"," + text.substring(1));
     }
 
     @Test
     void anAcceptedOneHasTheContractsFieldsInItsOrder() {
-        assertThat(JudgementJson.write(Judgements.accepted()))
-                .hasToString(
-                        """
+        assertThat(JudgementJson.write(Judgements.accepted())).hasToString("""
                         {"verdict":"AC","language":"java","problem":"two-sum",\
                         "tests":{"passed":61,"total":61},"failure":null,"complexity":null,\
                         "timings":{"compileMillis":118.250,"runMillis":4.120,"totalMillis":131.000},\
@@ -63,18 +60,14 @@ class JudgementJsonTest {
     void aWrongOneShowsItsTestAndTheSmallestInput() {
         ObjectNode json = JudgementJson.write(Judgements.wrong());
 
-        assertThat(json.get("failure"))
-                .hasToString(
-                        """
+        assertThat(json.get("failure")).hasToString("""
                         {"test":"negative numbers","input":"[[-3,4,3,90],0]","expected":"[0,2]",\
                         "actual":"[]","smallest":{"input":"[[0,0],0]","expected":"[0,1]",\
                         "actual":"[]","size":3,\
                         "message":"The answer differs from the expected one.","line":3},\
                         "message":"The answer differs from the expected one.","line":3}\
                         """);
-        assertThat(json.get("complexity"))
-                .hasToString(
-                        """
+        assertThat(json.get("complexity")).hasToString("""
                         {"expected":"n","measured":"n^2","exponent":1.98,\
                         "points":[{"size":1000,"cpuMicros":120},{"size":16000,"cpuMicros":30100}],\
                         "memory":null}\
@@ -84,9 +77,9 @@ class JudgementJsonTest {
 
     @Test
     void whatWasStatedAndTheMemoryAreInTheComplexity() {
-        assertThat(JudgementJson.write(Judgements.stated(Judgements.confirmed())).get("complexity"))
-                .hasToString(
-                        """
+        assertThat(JudgementJson.write(Judgements.stated(Judgements.confirmed()))
+                        .get("complexity"))
+                .hasToString("""
                         {"expected":"n","measured":"n","exponent":1.03,\
                         "points":[{"size":1000,"cpuMicros":120},{"size":16000,"cpuMicros":1910}],\
                         "stated":"n log n","statement":"confirmed","others":["n"],\
@@ -111,14 +104,10 @@ class JudgementJsonTest {
         Judgement read = JudgementJson.read(json);
 
         assertThat(JudgementJson.write(read)).isEqualTo(json);
-        assertThat(
-                        read.complexity()
-                                .flatMap(MeasuredComplexity::memory)
-                                .map(Words.COMPLEXITY::memory))
-                .hasValue(
-                        "Extra memory: about O(n). Expected: O(1). For n = 16,000, your code uses"
-                                + " 64 KiB, including the answer but not the input or the call"
-                                + " stack.");
+        assertThat(read.complexity().flatMap(MeasuredComplexity::memory).map(Words.COMPLEXITY::memory))
+                .hasValue("Extra memory: about O(n). Expected: O(1). For n = 16,000, your code uses"
+                        + " 64 KiB, including the answer but not the input or the call"
+                        + " stack.");
     }
 
     @Test
@@ -128,7 +117,8 @@ class JudgementJsonTest {
 
         Judgement read = JudgementJson.read(json);
 
-        assertThat(read.complexity().flatMap(MeasuredComplexity::timesReference)).hasValue(11.5);
+        assertThat(read.complexity().flatMap(MeasuredComplexity::timesReference))
+                .hasValue(11.5);
         assertThat(JudgementJson.write(read)).isEqualTo(json);
     }
 
@@ -141,7 +131,8 @@ class JudgementJsonTest {
         Judgement read = JudgementJson.read(json);
 
         assertThat(read.complexity()).isEqualTo(Judgements.wrong().complexity());
-        assertThat(read.failure().orElseThrow().smallest().orElseThrow().message()).isEmpty();
+        assertThat(read.failure().orElseThrow().smallest().orElseThrow().message())
+                .isEmpty();
     }
 
     @Test
@@ -151,8 +142,7 @@ class JudgementJsonTest {
 
         assertThatThrownBy(() -> JudgementJson.read(json))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "'verdict' must be one of AC, WA, TLE, MLE, OLE, RTE, CE, JE, not \"OK\"");
+                .hasMessage("'verdict' must be one of AC, WA, TLE, MLE, OLE, RTE, CE, JE, not \"OK\"");
         json.remove("verdict");
         assertThatThrownBy(() -> JudgementJson.read(json))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -16,17 +16,13 @@ import org.junit.jupiter.api.Test;
 class JudgementTextTest {
     private static String text(Judgement judgement, Language language, String source, Paint paint) {
         Submission submission = Submission.of(new Slug("two-sum"), language, source);
-        return String.join(
-                "\n",
-                JudgementText.lines(
-                        judgement, Optional.of(Judgements.twoSum()), submission, paint));
+        return String.join("\n", JudgementText.lines(judgement, Optional.of(Judgements.twoSum()), submission, paint));
     }
 
     @Test
     void anAcceptedOneIsOneLineAndItsCircumstances() {
         assertThat(text(Judgements.accepted(), Language.JAVA, "class Solution {}", Paint.NONE))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         ✓ Accepted                61 of 61 tests      4.1 ms    3.1 MB
 
                           Two Sum in Java · compiled in 118 ms\
@@ -50,14 +46,8 @@ class JudgementTextTest {
 
     @Test
     void aStatementIsAnsweredInWordsAndASign() {
-        assertThat(
-                        text(
-                                Judgements.stated(Judgements.confirmed()),
-                                Language.JAVA,
-                                "class Solution {}",
-                                Paint.NONE))
-                .contains(
-                        """
+        assertThat(text(Judgements.stated(Judgements.confirmed()), Language.JAVA, "class Solution {}", Paint.NONE))
+                .contains("""
                         61 of 61 tests      4.1 ms    3.1 MB
 
                           Time complexity: about O(n). Expected: O(n).
@@ -67,47 +57,29 @@ class JudgementTextTest {
 
                           Two Sum in Java\
                         """);
-        assertThat(
-                        text(
-                                Judgements.stated(Judgements.refuted()),
-                                Language.JAVA,
-                                "class Solution {}",
-                                Paint.NONE))
-                .contains(
-                        "  ✗ You said O(n^2): refuted.\n",
-                        "    The measurements look more like O(n).\n");
-        assertThat(
-                        text(
-                                Judgements.stated(Judgements.notClear()),
-                                Language.JAVA,
-                                "class Solution {}",
-                                Paint.NONE))
+        assertThat(text(Judgements.stated(Judgements.refuted()), Language.JAVA, "class Solution {}", Paint.NONE))
+                .contains("  ✗ You said O(n^2): refuted.\n", "    The measurements look more like O(n).\n");
+        assertThat(text(Judgements.stated(Judgements.notClear()), Language.JAVA, "class Solution {}", Paint.NONE))
                 .contains("  ? You said O(log n): not clear.\n");
     }
 
     @Test
     void aStatementAboutAWrongAnswerIsNotCompared() {
-        Submission submission =
-                Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}")
-                        .withStatedTime(Optional.of(Growth.LINEAR));
+        Submission submission = Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}")
+                .withStatedTime(Optional.of(Growth.LINEAR));
 
-        assertThat(
-                        JudgementText.lines(
-                                Judgements.compileError(),
-                                Optional.of(Judgements.twoSum()),
-                                submission,
-                                Paint.NONE))
+        assertThat(JudgementText.lines(
+                        Judgements.compileError(), Optional.of(Judgements.twoSum()), submission, Paint.NONE))
                 .anyMatch(line -> line.startsWith("  You said O(n). Onsite checks this when"));
     }
 
     @Test
     void aCompileErrorPointsAtTheColumn() {
-        assertThat(
-                        text(
-                                Judgements.compileError(),
-                                Language.JAVA,
-                                "class Solution {\n    int x = \"a\";\n}\n",
-                                Paint.NONE))
+        assertThat(text(
+                        Judgements.compileError(),
+                        Language.JAVA,
+                        "class Solution {\n    int x = \"a\";\n}\n",
+                        Paint.NONE))
                 .startsWith("✗ Compile Error\n")
                 .containsSubsequence(
                         "  Solution.java:2  incompatible types: String cannot be converted to int\n",
@@ -117,14 +89,12 @@ class JudgementTextTest {
 
     @Test
     void codeThatCompilesButDoesNotFitIsToldSo() {
-        assertThat(
-                        text(
-                                Judgements.wrongSignature(),
-                                Language.PYTHON,
-                                "def find(nums, target):\n    return [0, 1]\n",
-                                Paint.NONE))
-                .startsWith(
-                        """
+        assertThat(text(
+                        Judgements.wrongSignature(),
+                        Language.PYTHON,
+                        "def find(nums, target):\n    return [0, 1]\n",
+                        Paint.NONE))
+                .startsWith("""
                         ✗ Wrong Signature
 
                           Your code compiles, but it doesn't fit this problem: rename find to two_sum
@@ -139,8 +109,7 @@ class JudgementTextTest {
 
         assertThat(text(Judgements.wrong(), Language.PYTHON, source, Paint.NONE))
                 .doesNotContain("\u001b")
-                .satisfies(text ->
-                        assertThat(text.lines()).allMatch(line -> line.length() <= Terminal.WIDTH));
+                .satisfies(text -> assertThat(text.lines()).allMatch(line -> line.length() <= Terminal.WIDTH));
     }
 
     @Test

@@ -31,10 +31,7 @@ import onsite.exercise.Verdict;
 public final class Judgements {
     private static final ExerciseId TWO_SUM = ExerciseId.problem(new Slug("two-sum"));
     private static final Timings TIMINGS =
-            new Timings(
-                    Duration.ofNanos(118_250_000),
-                    Duration.ofNanos(4_120_000),
-                    Duration.ofMillis(131));
+            new Timings(Duration.ofNanos(118_250_000), Duration.ofNanos(4_120_000), Duration.ofMillis(131));
 
     private Judgements() {}
 
@@ -82,24 +79,18 @@ public final class Judgements {
     /// Accepted, with a statement that became of this, and with its memory.
     public static Judgement stated(Statement statement) {
         Judgement accepted = accepted();
-        var complexity =
-                new MeasuredComplexity(
+        var complexity = new MeasuredComplexity(
+                Growth.LINEAR,
+                Optional.of(Growth.LINEAR),
+                1.03,
+                List.of(new MeasuredComplexity.Point(1_000, 120), new MeasuredComplexity.Point(16_000, 1_910)),
+                Optional.of(statement),
+                Optional.of(new MeasuredMemory(
                         Growth.LINEAR,
                         Optional.of(Growth.LINEAR),
-                        1.03,
-                        List.of(
-                                new MeasuredComplexity.Point(1_000, 120),
-                                new MeasuredComplexity.Point(16_000, 1_910)),
-                        Optional.of(statement),
-                        Optional.of(
-                                new MeasuredMemory(
-                                        Growth.LINEAR,
-                                        Optional.of(Growth.LINEAR),
-                                        MeasuredMemory.Kind.ALLOCATED,
-                                        List.of(
-                                                new MeasuredMemory.Amount(1_000, 52_000),
-                                                new MeasuredMemory.Amount(16_000, 830_000)))),
-                        Optional.empty());
+                        MeasuredMemory.Kind.ALLOCATED,
+                        List.of(new MeasuredMemory.Amount(1_000, 52_000), new MeasuredMemory.Amount(16_000, 830_000)))),
+                Optional.empty());
         return new Judgement(
                 accepted.verdict(),
                 accepted.exercise(),
@@ -117,8 +108,7 @@ public final class Judgements {
 
     /// `n log n`, which fits as well as n does.
     public static Statement confirmed() {
-        return new Statement(
-                Growth.LINEARITHMIC, Statement.Outcome.CONFIRMED, List.of(Growth.LINEAR));
+        return new Statement(Growth.LINEARITHMIC, Statement.Outcome.CONFIRMED, List.of(Growth.LINEAR));
     }
 
     public static Statement refuted() {
@@ -141,22 +131,14 @@ public final class Judgements {
                 Language.PYTHON,
                 1,
                 61,
-                Optional.of(
-                        new Failure(
-                                "negative numbers",
-                                Optional.of("[[-3,4,3,90],0]"),
-                                Optional.of("[0,2]"),
-                                Optional.of("[]"),
-                                Optional.of(
-                                        new Counterexample(
-                                                "[[0,0],0]",
-                                                "[0,1]",
-                                                "[]",
-                                                3,
-                                                message,
-                                                Optional.of(3))),
-                                message,
-                                Optional.of(3))),
+                Optional.of(new Failure(
+                        "negative numbers",
+                        Optional.of("[[-3,4,3,90],0]"),
+                        Optional.of("[0,2]"),
+                        Optional.of("[]"),
+                        Optional.of(new Counterexample("[[0,0],0]", "[0,1]", "[]", 3, message, Optional.of(3))),
+                        message,
+                        Optional.of(3))),
                 List.of(
                         new CaseResult(
                                 "example 1",
@@ -177,14 +159,13 @@ public final class Judgements {
                                 "nothing found\n",
                                 "The answer differs from the expected one.")),
                 List.of(new CompilerMessage("solution.py", 3, 5, false, "unused variable")),
-                Optional.of(
-                        new MeasuredComplexity(
-                                Growth.LINEAR,
-                                Optional.of(Growth.QUADRATIC),
-                                1.98,
-                                List.of(
-                                        new MeasuredComplexity.Point(1_000, 120),
-                                        new MeasuredComplexity.Point(16_000, 30_100)))),
+                Optional.of(new MeasuredComplexity(
+                        Growth.LINEAR,
+                        Optional.of(Growth.QUADRATIC),
+                        1.98,
+                        List.of(
+                                new MeasuredComplexity.Point(1_000, 120),
+                                new MeasuredComplexity.Point(16_000, 30_100)))),
                 TIMINGS,
                 0,
                 "bubblewrap+cgroup1");
@@ -197,18 +178,10 @@ public final class Judgements {
                 Language.JAVA,
                 0,
                 0,
-                Optional.of(
-                        Failure.of(
-                                "incompatible types: String cannot be converted to int",
-                                Optional.of(2))),
+                Optional.of(Failure.of("incompatible types: String cannot be converted to int", Optional.of(2))),
                 List.of(),
-                List.of(
-                        new CompilerMessage(
-                                "Solution.java",
-                                2,
-                                13,
-                                true,
-                                "incompatible types: String cannot be converted to int")),
+                List.of(new CompilerMessage(
+                        "Solution.java", 2, 13, true, "incompatible types: String cannot be converted to int")),
                 Optional.empty(),
                 TIMINGS,
                 0,

@@ -27,7 +27,8 @@ class KattisCommandTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ECHO = "print(input())\n";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private Ran run(String... words) {
         Path home = directory.resolve("home");
@@ -74,13 +75,12 @@ class KattisCommandTest {
 
     @Test
     void whatIsWrongWithThePackageIsAmongTheNotesInJson() throws IOException {
-        Ran ran =
-                run(
-                        "judge",
-                        "--json",
-                        "--package",
-                        directory.resolve("echo").toString(),
-                        write("a.py", ECHO).toString());
+        Ran ran = run(
+                "judge",
+                "--json",
+                "--package",
+                directory.resolve("echo").toString(),
+                write("a.py", ECHO).toString());
 
         JsonNode notes = JSON.readTree(ran.out()).get("notes");
         assertThat(notes)
@@ -111,9 +111,7 @@ class KattisCommandTest {
     void aKeyThatCouldChangeTheVerdictIsNamedAheadOfOtherFaults() throws IOException {
         write("echo/problem.yaml", "difficulty: 3\nvalidater_flags: case_sensitive\n");
 
-        assertRefused(
-                judge(write("a.py", ECHO)),
-                "can't be judged with: problem.yaml:2: validater_flags is not a key");
+        assertRefused(judge(write("a.py", ECHO)), "can't be judged with: problem.yaml:2: validater_flags is not a key");
     }
 
     @Test
@@ -145,11 +143,8 @@ class KattisCommandTest {
     @Test
     void aLanguageInWhichSubmissionsAreNotJudgedIsNamed() throws IOException {
         assertRefused(
-                judge(write("x.cpp", "int main() {}\n")),
-                "x.cpp is in C++. Onsite supports Java, Python and Go.");
-        assertRefused(
-                judge(write("x.rs", "fn main() {}\n")),
-                "x.rs is in Rust. Onsite supports Java, Python and Go.");
+                judge(write("x.cpp", "int main() {}\n")), "x.cpp is in C++. Onsite supports Java, Python and Go.");
+        assertRefused(judge(write("x.rs", "fn main() {}\n")), "x.rs is in Rust. Onsite supports Java, Python and Go.");
     }
 
     private static String kattis(String path) {
@@ -162,14 +157,13 @@ class KattisCommandTest {
     void aKattisPackageIsJudgedWithSeveralFiles() throws Exception {
         String parts = "wordcount/submissions/accepted/parted/";
 
-        Ran ran =
-                run(
-                        "judge",
-                        "--json",
-                        "--package",
-                        kattis("wordcount"),
-                        kattis(parts + "main.py"),
-                        kattis(parts + "counting.py"));
+        Ran ran = run(
+                "judge",
+                "--json",
+                "--package",
+                kattis("wordcount"),
+                kattis(parts + "main.py"),
+                kattis(parts + "counting.py"));
 
         assertThat(ran.exit()).as(ran.out() + ran.err()).isZero();
         JsonNode json = JSON.readTree(ran.out());
@@ -185,16 +179,14 @@ class KattisCommandTest {
         assertThat(ran.exit()).isZero();
         assertThat(ran.out())
                 .startsWith("✓ Accepted")
-                .contains(
-                        "accepted by the package's own grading, which does not ask for every test")
+                .contains("accepted by the package's own grading, which does not ask for every test")
                 .contains("  Score 30\n")
                 .contains("secret/2-large");
     }
 
     @Test
     void aKattisPackageGivesOneVerdict() throws Exception {
-        Ran ran =
-                run("judge", "--json", kattis("groups/submissions/partially_accepted/Narrow.java"));
+        Ran ran = run("judge", "--json", kattis("groups/submissions/partially_accepted/Narrow.java"));
 
         assertThat(ran.exit()).isZero();
         JsonNode json = JSON.readTree(ran.out());

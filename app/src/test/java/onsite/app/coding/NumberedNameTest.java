@@ -26,8 +26,7 @@ class NumberedNameTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"Solution2", "attempt-3", "day1", "2026-12-28", "20261228", "0", "3sum"})
+    @ValueSource(strings = {"Solution2", "attempt-3", "day1", "2026-12-28", "20261228", "0", "3sum"})
     void otherNumbersDontCount(String name) {
         assertThat(NumberedName.alias(name)).isEmpty();
     }

@@ -15,46 +15,43 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class PlainJudgeCommandTest {
-    private static final List<String> WORDS =
-            List.of(
-                    "a.py",
-                    "../my files/B.java",
-                    "two-sum",
-                    "go",
-                    "true",
-                    "--json",
-                    "--no-explain",
-                    "--lang",
-                    "--problem",
-                    "--problem=x",
-                    "--stage",
-                    "--",
-                    "-h",
-                    "@words",
-                    "",
-                    "\"a\"");
+    private static final List<String> WORDS = List.of(
+            "a.py",
+            "../my files/B.java",
+            "two-sum",
+            "go",
+            "true",
+            "--json",
+            "--no-explain",
+            "--lang",
+            "--problem",
+            "--problem=x",
+            "--stage",
+            "--",
+            "-h",
+            "@words",
+            "",
+            "\"a\"");
 
     @Test
     void whatItReadsWithoutPicocliIsWhatPicocliReads() {
-        var surroundings =
-                new Surroundings(
-                        Terminal.of(System.out, System.err, false, false, Map.of()),
-                        Map.of(),
-                        Path.of("home"),
-                        Path.of("content"),
-                        Optional.empty(),
-                        Clock.systemUTC(),
-                        List.of());
+        var surroundings = new Surroundings(
+                Terminal.of(System.out, System.err, false, false, Map.of()),
+                Map.of(),
+                Path.of("home"),
+                Path.of("content"),
+                Optional.empty(),
+                Clock.systemUTC(),
+                List.of());
         var random = new Random(1);
         int read = 0;
         for (int i = 0; i < 1_500; i++) {
-            List<String> words =
-                    random.ints(random.nextInt(6), 0, WORDS.size()).mapToObj(WORDS::get).toList();
-            Optional<JudgeCommand> plain =
-                    JudgeCommand.ofPlain(
-                            surroundings,
-                            Stream.concat(Stream.of("judge"), words.stream())
-                                    .toArray(String[]::new));
+            List<String> words = random.ints(random.nextInt(6), 0, WORDS.size())
+                    .mapToObj(WORDS::get)
+                    .toList();
+            Optional<JudgeCommand> plain = JudgeCommand.ofPlain(
+                    surroundings,
+                    Stream.concat(Stream.of("judge"), words.stream()).toArray(String[]::new));
             if (plain.isPresent()) {
                 read++;
                 var parsed = new JudgeCommand(surroundings);

@@ -29,59 +29,53 @@ class ResultsTest {
 
     @Test
     void whatTurnsTheDirectionOfTextIsReplaced() {
-        var failure =
-                new Failure(
-                        "one",
-                        Optional.of("[[1,2],3]"),
-                        Optional.of("[0,1]"),
-                        SAID,
-                        Optional.empty(),
-                        "it said \u2066x",
-                        Optional.empty());
-        var test =
-                new CaseResult(
-                        "one",
-                        Verdict.WRONG_ANSWER,
-                        5,
-                        failure.input(),
-                        failure.expected(),
-                        SAID,
-                        "\tשלום\u202A\n",
-                        failure.message());
+        var failure = new Failure(
+                "one",
+                Optional.of("[[1,2],3]"),
+                Optional.of("[0,1]"),
+                SAID,
+                Optional.empty(),
+                "it said \u2066x",
+                Optional.empty());
+        var test = new CaseResult(
+                "one",
+                Verdict.WRONG_ANSWER,
+                5,
+                failure.input(),
+                failure.expected(),
+                SAID,
+                "\tשלום\u202A\n",
+                failure.message());
         ResultView view = view(new Scope.All(), failure, test);
 
         assertThat(view.message()).isEqualTo("It said \uFFFDx.");
         assertThat(view.printed()).isEqualTo("\tשלום\uFFFD\n");
-        assertThat(view.evidence().getFirst().actual().orElseThrow().text())
-                .isEqualTo("\"a\uFFFDb\uFFFD\"");
+        assertThat(view.evidence().getFirst().actual().orElseThrow().text()).isEqualTo("\"a\uFFFDb\uFFFD\"");
         assertThat(view(new Scope.Samples(), failure, test).cases().getFirst().printed())
                 .isEqualTo("\tשלום\uFFFD\n");
     }
 
     private static ResultView view(Scope scope, Failure failure, CaseResult test) {
-        var judgement =
-                new Judgement(
-                        Verdict.WRONG_ANSWER,
-                        ExerciseId.of("two-sum"),
-                        Language.PYTHON,
-                        0,
-                        1,
-                        Optional.of(failure),
-                        List.of(test),
-                        List.of(),
-                        Optional.empty(),
-                        new Judgement.Timings(Duration.ZERO, Duration.ZERO, Duration.ZERO),
-                        0,
-                        "");
-        var stored =
-                new StoredSubmission(
-                        new SubmissionId("0123456789abcdef"),
-                        Submission.of(new Slug("two-sum"), Language.PYTHON, "pass"),
-                        scope,
-                        NOW,
-                        false,
-                        Optional.of(new StoredSubmission.Judged(judgement, NOW, true)));
-        return new Results(Clock.fixed(NOW, ZoneOffset.UTC), ZoneOffset.UTC, id -> true)
-                .view(stored, Optional.empty());
+        var judgement = new Judgement(
+                Verdict.WRONG_ANSWER,
+                ExerciseId.of("two-sum"),
+                Language.PYTHON,
+                0,
+                1,
+                Optional.of(failure),
+                List.of(test),
+                List.of(),
+                Optional.empty(),
+                new Judgement.Timings(Duration.ZERO, Duration.ZERO, Duration.ZERO),
+                0,
+                "");
+        var stored = new StoredSubmission(
+                new SubmissionId("0123456789abcdef"),
+                Submission.of(new Slug("two-sum"), Language.PYTHON, "pass"),
+                scope,
+                NOW,
+                false,
+                Optional.of(new StoredSubmission.Judged(judgement, NOW, true)));
+        return new Results(Clock.fixed(NOW, ZoneOffset.UTC), ZoneOffset.UTC, id -> true).view(stored, Optional.empty());
     }
 }

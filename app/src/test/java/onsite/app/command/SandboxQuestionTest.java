@@ -25,7 +25,9 @@ class SandboxQuestionTest {
     private static final List<String> REASONS = List.of("bubblewrap is not installed");
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-    @TempDir private Path home;
+
+    @TempDir
+    private Path home;
 
     private Waiver waiver(Map<String, String> environment) {
         return new Waiver(() -> new Home(home), environment);

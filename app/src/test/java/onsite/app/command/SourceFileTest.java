@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SourceFileTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Submission submission(String name, String text, Charset charset) throws IOException {
         Path file = Files.writeString(directory.resolve(name), text, charset);
@@ -52,8 +53,7 @@ class SourceFileTest {
     void anotherEncodingIsNotBinary() {
         assertThatExceptionOfType(BadInput.class)
                 .isThrownBy(() -> submission("a b.py", "# déjà vu\n", StandardCharsets.ISO_8859_1))
-                .withMessageEndingWith(
-                        "a b.py isn't in UTF-8. A submission must be text in UTF-8.");
+                .withMessageEndingWith("a b.py isn't in UTF-8. A submission must be text in UTF-8.");
         assertThatExceptionOfType(BadInput.class)
                 .isThrownBy(() -> submission("a b.py", "é\0", StandardCharsets.ISO_8859_1))
                 .withMessageEndingWith("a b.py is binary. A submission must be text in UTF-8.");

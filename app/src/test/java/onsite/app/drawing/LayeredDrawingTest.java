@@ -27,7 +27,9 @@ class LayeredDrawingTest {
     }
 
     private static List<Node> nodes(int count) {
-        return IntStream.range(0, count).mapToObj(i -> new Node("n" + i, 100, 40)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> new Node("n" + i, 100, 40))
+                .toList();
     }
 
     /// A graph without a cycle: every edge leads to a larger number.
@@ -46,14 +48,16 @@ class LayeredDrawingTest {
     }
 
     private static Box box(LayeredDrawing drawing, String id) {
-        return drawing.boxes().stream().filter(b -> b.id().equals(id)).findFirst().orElseThrow();
+        return drawing.boxes().stream()
+                .filter(b -> b.id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void boxesLieApartAndInsideTheDrawing(long seed) {
-        LayeredDrawing drawing =
-                LayeredDrawing.of(nodes(25), edges(25, seed), Direction.RIGHT, SPACING);
+        LayeredDrawing drawing = LayeredDrawing.of(nodes(25), edges(25, seed), Direction.RIGHT, SPACING);
         assertThat(drawing.boxes()).hasSize(25);
         for (Box one : drawing.boxes()) {
             assertThat(one.x()).isNotNegative();
@@ -61,11 +65,10 @@ class LayeredDrawingTest {
             assertThat(one.x() + one.width()).isLessThanOrEqualTo(drawing.width());
             assertThat(one.y() + one.height()).isLessThanOrEqualTo(drawing.height());
             for (Box other : drawing.boxes()) {
-                boolean apart =
-                        one.x() + one.width() <= other.x()
-                                || other.x() + other.width() <= one.x()
-                                || one.y() + one.height() <= other.y()
-                                || other.y() + other.height() <= one.y();
+                boolean apart = one.x() + one.width() <= other.x()
+                        || other.x() + other.width() <= one.x()
+                        || one.y() + one.height() <= other.y()
+                        || other.y() + other.height() <= one.y();
                 assertThat(one.equals(other) || apart)
                         .as("%s and %s, seed %d", one, other, seed)
                         .isTrue();
@@ -76,8 +79,7 @@ class LayeredDrawingTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void everyLineLeadsForwardFromBoxToBox(long seed) {
-        LayeredDrawing drawing =
-                LayeredDrawing.of(nodes(25), edges(25, seed), Direction.RIGHT, SPACING);
+        LayeredDrawing drawing = LayeredDrawing.of(nodes(25), edges(25, seed), Direction.RIGHT, SPACING);
         for (LayeredDrawing.Line line : drawing.lines()) {
             Box from = box(drawing, line.from());
             Box to = box(drawing, line.to());
@@ -100,14 +102,11 @@ class LayeredDrawingTest {
 
     @Test
     void layersFollowEachOtherDownwardsToo() {
-        LayeredDrawing drawing =
-                LayeredDrawing.of(nodes(20), edges(20, 7), Direction.DOWN, SPACING);
-        assertThat(drawing.lines())
-                .isNotEmpty()
-                .allSatisfy(line -> {
-                    Box from = box(drawing, line.from());
-                    assertThat(box(drawing, line.to()).y()).isGreaterThan(from.y() + from.height());
-                });
+        LayeredDrawing drawing = LayeredDrawing.of(nodes(20), edges(20, 7), Direction.DOWN, SPACING);
+        assertThat(drawing.lines()).isNotEmpty().allSatisfy(line -> {
+            Box from = box(drawing, line.from());
+            assertThat(box(drawing, line.to()).y()).isGreaterThan(from.y() + from.height());
+        });
     }
 
     @Test

@@ -14,19 +14,19 @@ class ApproachTableTest {
     void everyEditorialComparesItsApproaches() {
         assertThat(CATALOG.problems().values())
                 .isNotEmpty()
-                .allSatisfy(problem ->
-                        assertThat(ApproachTable.of(problem))
-                                .as(
-                                        "%s: an editorial has a table approach | time | extra space | when to use it",
-                                        problem.slug())
-                                .hasValueSatisfying(
-                                        table -> assertThat(table.approaches()).isGreaterThan(1)));
+                .allSatisfy(problem -> assertThat(ApproachTable.of(problem))
+                        .as(
+                                "%s: an editorial has a table approach | time | extra space | when to use it",
+                                problem.slug())
+                        .hasValueSatisfying(
+                                table -> assertThat(table.approaches()).isGreaterThan(1)));
     }
 
     @Test
     void tableIsTakenAsItStands() {
-        ApproachTable table =
-                ApproachTable.of(CATALOG.problem(new Slug("two-sum")).orElseThrow()).orElseThrow();
+        ApproachTable table = ApproachTable.of(
+                        CATALOG.problem(new Slug("two-sum")).orElseThrow())
+                .orElseThrow();
         assertThat(table.approaches()).isEqualTo(3);
         assertThat(table.html().text())
                 .startsWith("<table>")

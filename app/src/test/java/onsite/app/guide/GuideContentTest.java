@@ -41,10 +41,10 @@ class GuideContentTest {
     @Test
     void everyProblemHasAPlaceOnTheRoadmap() {
         assertThat(CATALOG.problems().keySet())
-                .allSatisfy(slug ->
-                        assertThat(CATALOG.guide().roadmap().orElseThrow().topics())
-                                .as("a topic of content/roadmap.yaml has to select %s", slug)
-                                .anyMatch(topic -> topic.problems().contains(slug)));
+                .allSatisfy(slug -> assertThat(
+                                CATALOG.guide().roadmap().orElseThrow().topics())
+                        .as("a topic of content/roadmap.yaml has to select %s", slug)
+                        .anyMatch(topic -> topic.problems().contains(slug)));
     }
 
     @Test
@@ -71,16 +71,14 @@ class GuideContentTest {
     @Test
     void wellKnownListsNameExactlyTheProblemsThatTheCatalogLacks() {
         for (KnownList list : KnownList.read(TestContent.ALL)) {
-            List<Integer> there =
-                    CATALOG.problems().values().stream()
-                            .filter(list::has)
-                            .map(problem -> ProblemList.leetCodeNumber(problem.aliases()))
-                            .map(number -> Integer.valueOf(number.orElseThrow()))
-                            .toList();
-            List<Integer> missing =
-                    list.missing().stream()
-                            .map(each -> Integer.valueOf(each.substring(0, each.indexOf(' '))))
-                            .toList();
+            List<Integer> there = CATALOG.problems().values().stream()
+                    .filter(list::has)
+                    .map(problem -> ProblemList.leetCodeNumber(problem.aliases()))
+                    .map(number -> Integer.valueOf(number.orElseThrow()))
+                    .toList();
+            List<Integer> missing = list.missing().stream()
+                    .map(each -> Integer.valueOf(each.substring(0, each.indexOf(' '))))
+                    .toList();
             assertThat(Stream.concat(there.stream(), missing.stream()))
                     .as(list.name())
                     .containsExactlyInAnyOrderElementsOf(list.problems());

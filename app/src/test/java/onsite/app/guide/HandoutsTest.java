@@ -31,12 +31,11 @@ class HandoutsTest {
                     .map(lab -> ExerciseId.of(Exercises.LAB + ":" + lab.getFileName()))
                     .forEach(lab -> known.add(Exercises.address(lab)));
         }
-        List<String> links =
-                Handout.read(TestContent.ALL).stream()
-                        .flatMap(each ->
-                                Pattern.compile("]\\((.*?)\\)").matcher(each.text()).results())
-                        .map(link -> link.group(1))
-                        .toList();
+        List<String> links = Handout.read(TestContent.ALL).stream()
+                .flatMap(each ->
+                        Pattern.compile("]\\((.*?)\\)").matcher(each.text()).results())
+                .map(link -> link.group(1))
+                .toList();
 
         assertThat(links).isNotEmpty().isSubsetOf(known);
     }

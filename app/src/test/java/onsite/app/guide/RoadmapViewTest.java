@@ -22,15 +22,9 @@ class RoadmapViewTest {
     private static final Roadmap ROADMAP = CATALOG.guide().roadmap().orElseThrow();
 
     private static Progress solved(Stream<Slug> problems) {
-        return Progress.of(
-                problems.map(slug ->
-                                new SubmissionHistory.Standing(
-                                        ExerciseId.problem(slug),
-                                        Language.JAVA,
-                                        1,
-                                        true,
-                                        Instant.EPOCH))
-                        .toList());
+        return Progress.of(problems.map(slug ->
+                        new SubmissionHistory.Standing(ExerciseId.problem(slug), Language.JAVA, 1, true, Instant.EPOCH))
+                .toList());
     }
 
     private static RoadmapView.Topic topic(String id, Progress progress) {
@@ -45,12 +39,12 @@ class RoadmapViewTest {
         Progress nothing = solved(Stream.empty());
         assertThat(topic("arrays", nothing).standing()).isEqualTo(Standing.READY);
         assertThat(topic("tries", nothing).standing()).isEqualTo(Standing.LATER);
-        Stream<Slug> oneTree = ROADMAP.topic("trees").orElseThrow().problems().stream().limit(1);
+        Stream<Slug> oneTree =
+                ROADMAP.topic("trees").orElseThrow().problems().stream().limit(1);
         assertThat(topic("tries", solved(oneTree)).standing()).isEqualTo(Standing.LATER);
-        Stream<Slug> treeAndHash =
-                Stream.of("trees", "hashing")
-                        .flatMap(
-                                id -> ROADMAP.topic(id).orElseThrow().problems().stream().limit(1));
+        Stream<Slug> treeAndHash = Stream.of("trees", "hashing")
+                .flatMap(id ->
+                        ROADMAP.topic(id).orElseThrow().problems().stream().limit(1));
         assertThat(topic("tries", solved(treeAndHash)).standing()).isEqualTo(Standing.READY);
     }
 
@@ -61,22 +55,19 @@ class RoadmapViewTest {
                 .isEqualTo(Standing.BEGUN);
         RoadmapView.Topic done = topic("hashing", solved(hashing.stream()));
         assertThat(done.standing()).isEqualTo(Standing.DONE);
-        assertThat(done.spoken())
-                .isEqualTo(
-                        "Hashing: " + hashing.size() + " of " + hashing.size() + " solved, Done");
+        assertThat(done.spoken()).isEqualTo("Hashing: " + hashing.size() + " of " + hashing.size() + " solved, Done");
     }
 
     @Test
     void topicOfTheNextProblemComesFirstEvenIfItIsNotReady() {
         Progress nothing = solved(Stream.empty());
-        var view =
-                new RoadmapView(
-                        false,
-                        RoadmapView.topics(ROADMAP, nothing),
-                        Optional.empty(),
-                        ProblemBars.of(CATALOG, nothing),
-                        Optional.empty(),
-                        "tries");
+        var view = new RoadmapView(
+                false,
+                RoadmapView.topics(ROADMAP, nothing),
+                Optional.empty(),
+                ProblemBars.of(CATALOG, nothing),
+                Optional.empty(),
+                "tries");
 
         assertThat(view.those(Standing.BEGUN)).isEmpty();
         assertThat(view.those(Standing.LATER).getFirst().id()).isEqualTo("tries");
@@ -87,7 +78,9 @@ class RoadmapViewTest {
     @Test
     void everythingOfTheRoadmapIsDrawn() {
         List<RoadmapView.Topic> topics = RoadmapView.topics(ROADMAP, solved(Stream.empty()));
-        int needs = ROADMAP.topics().stream().mapToInt(topic -> topic.prerequisites().size()).sum();
+        int needs = ROADMAP.topics().stream()
+                .mapToInt(topic -> topic.prerequisites().size())
+                .sum();
         RoadmapView.Drawn drawn = RoadmapDrawing.of(ROADMAP).with(topics);
         assertThat(drawn.nodes()).hasSameSizeAs(ROADMAP.topics());
         assertThat(drawn.lines()).hasSize(needs);
@@ -98,10 +91,8 @@ class RoadmapViewTest {
     @Test
     void longNamesTakeTwoLines() {
         assertThat(RoadmapDrawing.lines("Trees", 13)).containsExactly("Trees");
-        assertThat(RoadmapDrawing.lines("Dynamic programming", 13))
-                .containsExactly("Dynamic", "programming");
-        assertThat(RoadmapDrawing.lines("Incomprehensibilities", 13))
-                .containsExactly("Incomprehensibilities");
+        assertThat(RoadmapDrawing.lines("Dynamic programming", 13)).containsExactly("Dynamic", "programming");
+        assertThat(RoadmapDrawing.lines("Incomprehensibilities", 13)).containsExactly("Incomprehensibilities");
     }
 
     @Test
@@ -110,9 +101,7 @@ class RoadmapViewTest {
         assertThat(bars.total().there()).isEqualTo(CATALOG.problems().size());
         assertThat(bars.total().target()).isEqualTo(200);
         assertThat(bars.total().solved()).isEqualTo(1);
-        assertThat(bars.difficulties())
-                .extracting(ProblemBars.Share::asked)
-                .containsExactly("30%", "60%", "10%");
+        assertThat(bars.difficulties()).extracting(ProblemBars.Share::asked).containsExactly("30%", "60%", "10%");
         assertThat(bars.difficulties())
                 .extracting(ProblemBars.Share::solvedShare)
                 .containsExactly("100%", "0%", "0%");

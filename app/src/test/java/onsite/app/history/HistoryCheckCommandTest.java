@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HistoryCheckCommandTest {
     private static final Path EXAMPLES = Path.of("../docs/histories");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private Ran check(String model, Path file, String... options) {
         String[] words = {"history", "check", "--model", model, file.toString()};
@@ -91,14 +92,12 @@ class HistoryCheckCommandTest {
                 "{\"process\":\"a\"} | \"process\" must be the number of a client, such as 0.",
                 "{\"process\":1,\"type\":\"invoke\"} | \"f\" is missing: it names the operation, such"
                         + " as \"read\".",
-                "{\"process\":1,\"type\":\"invoke\",\"f\":\"pop\"} | A register has read and write,"
-                        + " not pop.",
+                "{\"process\":1,\"type\":\"invoke\",\"f\":\"pop\"} | A register has read and write," + " not pop.",
                 "{\"process\":1,\"type\":\"ok\",\"f\":\"read\"} | Process 1 hasn't started an"
                         + " operation that could end here.",
                 "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"} | Process 0 can't start another"
                         + " operation before its read from line 1 has ended.",
-                "{\"process\":0,\"type\":\"done\"} | \"type\" must be invoke, ok, fail or info, not"
-                        + " done.",
+                "{\"process\":0,\"type\":\"done\"} | \"type\" must be invoke, ok, fail or info, not" + " done.",
                 "{\"process\":0,\"type\":\"ok\",\"f\":\"write\"} | Process 0 started another operation"
                         + " in line 1: read.",
                 "{\"process\":0,\"type\":\"ok\",\"time\":4} | This happened before the line above it."
@@ -114,8 +113,7 @@ class HistoryCheckCommandTest {
     void namesTheModelsAndMissingFiles() throws IOException {
         assertRefused(
                 check("stack", file()),
-                "There is no model stack. Use one of: cas-register, counter, kv, queue, register,"
-                        + " set.");
+                "There is no model stack. Use one of: cas-register, counter, kv, queue, register," + " set.");
         Path missing = directory.resolve("missing.jsonl");
         assertRefused(check("set", missing), "There is no file " + missing + ".");
     }

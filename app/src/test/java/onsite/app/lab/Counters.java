@@ -37,23 +37,14 @@ record Counters(int heartbeat, int clientDistance) implements Rules {
         var requests = new ArrayList<Request>();
         for (int i = 0; i < size; i++) {
             String method = List.of("like", "save", "total", "shy", "mute").get(random.nextInt(5));
-            requests.add(
-                    Request.of(
-                            1 + random.nextInt(200),
-                            1 + i % 3,
-                            "n" + (1 + random.nextInt(3)),
-                            method));
+            requests.add(Request.of(1 + random.nextInt(200), 1 + i % 3, "n" + (1 + random.nextInt(3)), method));
         }
         return story(requests, List.of());
     }
 
     static Story story(List<Request> requests, List<Fault> faults) {
         return new Story(
-                3,
-                1,
-                requests,
-                faults,
-                List.of(Request.of(0, 8, "n1", "total"), Request.of(0, 9, "n2", "total")));
+                3, 1, requests, faults, List.of(Request.of(0, 8, "n1", "total"), Request.of(0, 9, "n2", "total")));
     }
 
     @Override
@@ -82,7 +73,8 @@ record Counters(int heartbeat, int clientDistance) implements Rules {
     /// With up to six faults of any kind.
     Replay replay(Random random) {
         var chaos = new Chaos(this, random, 1 + random.nextInt(6), Map.of());
-        return replay(play(Run.of(this, chaos.prepared(story(random, 6)), chaos)).told());
+        return replay(
+                play(Run.of(this, chaos.prepared(story(random, 6)), chaos)).told());
     }
 
     private Run play(Run run) {
@@ -95,12 +87,11 @@ record Counters(int heartbeat, int clientDistance) implements Rules {
 
     private List<Action> handle(Call call, Map<String, Integer> counts) {
         String me = call.server();
-        String client =
-                Values.list(call.arguments()).stream()
-                        .limit(1)
-                        .map(String::valueOf)
-                        .findFirst()
-                        .orElse("");
+        String client = Values.list(call.arguments()).stream()
+                .limit(1)
+                .map(String::valueOf)
+                .findFirst()
+                .orElse("");
         var did = new ArrayList<Action>();
         switch (call.method()) {
             case Call.START -> {
@@ -121,13 +112,7 @@ record Counters(int heartbeat, int clientDistance) implements Rules {
             }
             case "add" -> counts.merge(me, 1, Integer::sum);
             case "total" -> did.add(new Action(Kind.REPLY, client, "", "" + counts.get(me)));
-            case "shy" ->
-                    did.add(
-                            new Action(
-                                    me.equals("n3") ? Kind.REPLY : Kind.REFUSE,
-                                    client,
-                                    "",
-                                    "\"ask n3\""));
+            case "shy" -> did.add(new Action(me.equals("n3") ? Kind.REPLY : Kind.REFUSE, client, "", "\"ask n3\""));
             default -> {}
         }
         did.add(new Action(Kind.KNOWS, "likes", "", "" + counts.get(me)));

@@ -20,13 +20,7 @@ import org.junit.jupiter.api.Test;
 class DiskNotesTest {
     /// A `put` reaches the server at 11 ms, and writes to two files.
     private static Narrative told(List<Request> last, Fault... faults) {
-        var story =
-                new Story(
-                        1,
-                        1,
-                        List.of(Request.of(10, 1, "n1", "put", "k", "v")),
-                        List.of(faults),
-                        last);
+        var story = new Story(1, 1, List.of(Request.of(10, 1, "n1", "put", "k", "v")), List.of(faults), last);
         Run run = Run.shown(AllRules.of("power-failure", 4).orElseThrow(), story);
         for (Optional<Call> call = run.next(); call.isPresent(); call = run.next()) {
             String client = String.valueOf(Values.list(call.get().arguments()).getFirst());
@@ -65,12 +59,11 @@ class DiskNotesTest {
 
     @Test
     void aCrashSaysWhichWritesItToreAndWhichItTook() {
-        Narrative story =
-                told(
-                        List.of(),
-                        Fault.of(Fault.Kind.REORDERED, 15, 16, 0, "n1"),
-                        Fault.of(Fault.Kind.TORN, 15, 16, 500, "n1"),
-                        Fault.crash(15, 17, "n1"));
+        Narrative story = told(
+                List.of(),
+                Fault.of(Fault.Kind.REORDERED, 15, 16, 0, "n1"),
+                Fault.of(Fault.Kind.TORN, 15, 16, 500, "n1"),
+                Fault.crash(15, 17, "n1"));
 
         assertThat(story.needs())
                 .isEqualTo(

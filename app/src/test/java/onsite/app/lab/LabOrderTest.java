@@ -18,24 +18,22 @@ class LabOrderTest {
     void everyLabIsNamedInAnArea() {
         assertThat(LABS)
                 .isNotEmpty()
-                .allSatisfy(lab ->
-                        assertThat(LabOrder.chapter(lab.slug()).labs())
-                                .contains(lab.slug().text()));
+                .allSatisfy(lab -> assertThat(LabOrder.chapter(lab.slug()).labs())
+                        .contains(lab.slug().text()));
     }
 
     @Test
     void everyAreaHasAThemeOfTheDomainRound() throws IOException {
-        String themes =
-                Files.readString(TestContent.ALL.resolve("interview/questions/domain.yaml"));
+        String themes = Files.readString(TestContent.ALL.resolve("interview/questions/domain.yaml"));
 
         assertThat(LabOrder.CHAPTERS)
-                .allSatisfy(
-                        chapter -> assertThat(themes).contains("{id: " + chapter.theme() + ","));
+                .allSatisfy(chapter -> assertThat(themes).contains("{id: " + chapter.theme() + ","));
     }
 
     @Test
     void afterALabComeTheLaterOnesAndThenTheEarlierOnes() {
         assertThat(LabOrder.after(LABS.get(1), LABS.subList(0, 4)).map(Lab::slug))
-                .containsExactly(LABS.get(2).slug(), LABS.get(3).slug(), LABS.getFirst().slug());
+                .containsExactly(
+                        LABS.get(2).slug(), LABS.get(3).slug(), LABS.getFirst().slug());
     }
 }

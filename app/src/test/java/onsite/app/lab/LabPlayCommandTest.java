@@ -28,19 +28,14 @@ class LabPlayCommandTest {
     /// A folder of its own, so that the lists in other tests stay as they are.
     private static final Path CONTENT = TestContent.FEW.resolve("broker");
 
-    @TempDir private Path home;
+    @TempDir
+    private Path home;
 
     private Ran play(String lab, Path file, String... options) {
         var words = new ArrayList<>(List.of("lab", "play", lab, file.toString()));
         words.addAll(List.of(options));
         return Ran.of(
-                Map.of(),
-                home,
-                CONTENT,
-                Optional.empty(),
-                Clock.systemUTC(),
-                _ -> 0,
-                words.toArray(String[]::new));
+                Map.of(), home, CONTENT, Optional.empty(), Clock.systemUTC(), _ -> 0, words.toArray(String[]::new));
     }
 
     /// That of stage 2 has an outbox, but ships every delivery.
@@ -64,9 +59,7 @@ class LabPlayCommandTest {
                         broker + " stores \"1 tea\", and confirms it.",
                         "n2's connection closes.",
                         broker + " delivers \"1 tea\" with redelivered = true.");
-        assertThat(twice.out())
-                .endsWith(
-                        """
+        assertThat(twice.out()).endsWith("""
                           Shipped: 1 tea, 1 tea
                           ✗ n2 ships order 1 twice.
 

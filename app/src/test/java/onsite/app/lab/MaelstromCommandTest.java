@@ -26,8 +26,7 @@ import picocli.CommandLine;
 
 class MaelstromCommandTest {
     /// Appends its argument to each echo.
-    private static final String ECHO =
-            """
+    private static final String ECHO = """
             #!/usr/bin/env python3
             import json, sys
             for line in sys.stdin:
@@ -38,31 +37,24 @@ class MaelstromCommandTest {
                 print(json.dumps({"src": asked["dest"], "dest": asked["src"], "body": answer}), flush=True)
             """;
 
-    @TempDir private Path home;
-    @TempDir private Path folder;
+    @TempDir
+    private Path home;
+
+    @TempDir
+    private Path folder;
 
     private Ran run(String words) {
         return Ran.of(
-                Map.of(),
-                home,
-                home,
-                Optional.empty(),
-                Clock.systemUTC(),
-                _ -> 0,
-                ("lab run " + words).split(" "));
+                Map.of(), home, home, Optional.empty(), Clock.systemUTC(), _ -> 0, ("lab run " + words).split(" "));
     }
 
     private Path node(String permissions) throws IOException {
         return Files.setPosixFilePermissions(
-                Files.writeString(folder.resolve("node.py"), ECHO),
-                PosixFilePermissions.fromString(permissions));
+                Files.writeString(folder.resolve("node.py"), ECHO), PosixFilePermissions.fromString(permissions));
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     --bin sh                                        | Name a workload
                     txn-list-append --bin sh                        | Onsite has no workload txn-list-append. Use one of: echo, unique-ids,
                     echo --bin ./nowhere                            | There is no program ./nowhere.
@@ -97,9 +89,8 @@ class MaelstromCommandTest {
         String words =
                 "--node-count 3 --concurrency 2n --availability total --nemesis partition --latency 100 --topology tree4 --consistency-models read-committed,read-uncommitted";
 
-        RunSettings settings =
-                CommandLine.populateCommand(new MaelstromOptions(), words.split(" "))
-                        .settings("txn-rw-register");
+        RunSettings settings = CommandLine.populateCommand(new MaelstromOptions(), words.split(" "))
+                .settings("txn-rw-register");
 
         assertThat(settings.clients()).isEqualTo(6);
         assertThat(settings.availability()).isEqualTo(1);
@@ -131,7 +122,6 @@ class MaelstromCommandTest {
 
         Ran unknown = run("echo --node-count 1 --bin false");
         assertThat(unknown.exit()).isEqualTo(2);
-        assertThat(unknown.out())
-                .startsWith("Unknown\nn0 exited with status 1 before it answered init.");
+        assertThat(unknown.out()).startsWith("Unknown\nn0 exited with status 1 before it answered init.");
     }
 }

@@ -24,25 +24,24 @@ class NarrativeTest {
     private static final Request LIKE = Request.of(10, 1, "n1", "like");
 
     private static Narrative told(Counters servers, List<Request> requests, Fault... faults) {
-        return Narrative.of(
-                servers.replay(Counters.story(requests, List.of(faults))), OptionalInt.empty());
+        return Narrative.of(servers.replay(Counters.story(requests, List.of(faults))), OptionalInt.empty());
     }
 
     private static List<String> words(Narrative story) {
-        return story.rows().stream().map(row -> row.at() + " " + row.words().text()).toList();
+        return story.rows().stream()
+                .map(row -> row.at() + " " + row.words().text())
+                .toList();
     }
 
     @Test
     void aDuplicateArrivesInALineOfItsOwnAndTheWrongAnswerIsMarked() {
-        Narrative story =
-                told(
-                        QUIET,
-                        List.of(LIKE),
-                        Fault.of(Kind.TWICE, 11, 12, 300, "n1", "n2"),
-                        Fault.of(Kind.LATE, 11, 12, 40, "n1", "n3"));
+        Narrative story = told(
+                QUIET,
+                List.of(LIKE),
+                Fault.of(Kind.TWICE, 11, 12, 300, "n1", "n2"),
+                Fault.of(Kind.LATE, 11, 12, 40, "n1", "n3"));
 
-        assertThat(story.needs())
-                .isEqualTo("Reproduced with 3 requests, a late message and a duplicated message.");
+        assertThat(story.needs()).isEqualTo("Reproduced with 3 requests, a late message and a duplicated message.");
         assertThat(words(story))
                 .containsExactly(
                         "11 Client 1 sends like to n1. n1 replies. n1 sends add(1) to n2 and n3. The one to n3 gets delayed.",
@@ -53,16 +52,13 @@ class NarrativeTest {
         assertThat(story.rows().getFirst().notes()).containsExactly("n1.likes = 1", "n2.likes = 1");
         assertThat(story.rows().getLast().marks())
                 .containsExactlyInAnyOrder(
-                        new Mark("n1", "1", Mark.Kind.USUAL),
-                        new Mark("n2", "2", Mark.Kind.OFFENDING));
-        assertThat(story.rows().get(2).details())
-                .containsExactly("n1 to n3: add(1), sent at 11 ms, arrived at 56 ms");
+                        new Mark("n1", "1", Mark.Kind.USUAL), new Mark("n2", "2", Mark.Kind.OFFENDING));
+        assertThat(story.rows().get(2).details()).containsExactly("n1 to n3: add(1), sent at 11 ms, arrived at 56 ms");
     }
 
     @Test
     void aCrashShowsWhatWasPrintedWhatSurvivesAndWhoGivesUp() {
-        Narrative story =
-                told(QUIET, List.of(Request.of(10, 1, "n1", "save")), Fault.crash(15, 40, "n1"));
+        Narrative story = told(QUIET, List.of(Request.of(10, 1, "n1", "save")), Fault.crash(15, 40, "n1"));
 
         assertThat(words(story))
                 .startsWith(
@@ -70,8 +66,7 @@ class NarrativeTest {
                         "15 n1 crashes.",
                         "40 n1 restarts.",
                         "510 Client 1 gives up on save after 500 ms.");
-        assertThat(story.rows().getFirst().notes())
-                .contains("n1 prints: <saving>", "n1 appends \"+\" to likes");
+        assertThat(story.rows().getFirst().notes()).contains("n1 prints: <saving>", "n1 appends \"+\" to likes");
         assertThat(story.rows().get(1).notes()).containsExactly("n1's disk has {likes: \"\"}");
         assertThat(story.rows().get(1).changes()).containsExactly(new Change("n1", "", "is down"));
     }
@@ -89,13 +84,11 @@ class NarrativeTest {
 
     @Test
     void aCutAlsoStopsWhatIsOnItsWay() {
-        assertThat(
-                        words(
-                                told(
-                                        QUIET,
-                                        List.of(LIKE),
-                                        Fault.of(Kind.CUT, 12, 900, 0, "n2"),
-                                        Fault.of(Kind.PAUSE, 30, 50, 0, "n3"))))
+        assertThat(words(told(
+                        QUIET,
+                        List.of(LIKE),
+                        Fault.of(Kind.CUT, 12, 900, 0, "n2"),
+                        Fault.of(Kind.PAUSE, 30, 50, 0, "n3"))))
                 .startsWith(
                         "11 Client 1 sends like to n1. n1 replies. n1 sends add(1) to n2 and n3. The one to n2 gets lost.",
                         "12 The network cuts off n2 from the others. That also stops messages on their way.",
@@ -107,29 +100,16 @@ class NarrativeTest {
     @Test
     void aStoryGoesOnIfAResponseOnlyTurnsOutToBeWrongLater() {
         Replay run =
-                QUIET.replay(
-                        Counters.story(
-                                List.of(LIKE),
-                                List.of(Fault.of(Kind.TWICE, 11, 12, 300, "n1", "n2"))));
-        Replay later =
-                Replay.read(
-                        run.json()
-                                .replaceFirst(
-                                        "\"end\":\\d+,\"recordedUntil\":\\d+",
-                                        "\"end\":3000,\"recordedUntil\":3000"));
+                QUIET.replay(Counters.story(List.of(LIKE), List.of(Fault.of(Kind.TWICE, 11, 12, 300, "n1", "n2"))));
+        Replay later = Replay.read(
+                run.json().replaceFirst("\"end\":\\d+,\"recordedUntil\":\\d+", "\"end\":3000,\"recordedUntil\":3000"));
 
-        assertThat(words(Narrative.of(later, OptionalInt.empty())).getLast())
-                .isEqualTo("3000 n2 counts wrong.");
+        assertThat(words(Narrative.of(later, OptionalInt.empty())).getLast()).isEqualTo("3000 n2 counts wrong.");
     }
 
     @Test
     void aClientWhoIsRefusedTriesTheOthers() {
-        assertThat(
-                        words(
-                                told(
-                                        QUIET,
-                                        List.of(Request.of(10, 1, "n1", "shy")),
-                                        Fault.crash(5, 40, "n2"))))
+        assertThat(words(told(QUIET, List.of(Request.of(10, 1, "n1", "shy")), Fault.crash(5, 40, "n2"))))
                 .containsSequence(
                         "11 Client 1 sends shy to n1. n1 refuses it: “ask n3”",
                         "22 Client 1 tries n2, which is down.",
@@ -138,12 +118,7 @@ class NarrativeTest {
 
     @Test
     void aRequestThatWaitsIsToldWhenItIsSent() {
-        assertThat(
-                        words(
-                                told(
-                                        QUIET,
-                                        List.of(Request.of(10, 1, "n1", "total")),
-                                        Fault.of(Kind.PAUSE, 5, 90, 0, "n1"))))
+        assertThat(words(told(QUIET, List.of(Request.of(10, 1, "n1", "total")), Fault.of(Kind.PAUSE, 5, 90, 0, "n1"))))
                 .startsWith(
                         "5 n1 pauses.",
                         "10 Client 1 sends total to n1.",
@@ -154,50 +129,35 @@ class NarrativeTest {
     @Test
     void heartbeatsAreFoldedAndOpenInPortions() {
         Replay replay =
-                new Counters(10)
-                        .replay(
-                                Counters.story(
-                                        List.of(LIKE, Request.of(700, 1, "n2", "like")),
-                                        List.of()));
+                new Counters(10).replay(Counters.story(List.of(LIKE, Request.of(700, 1, "n2", "like")), List.of()));
         Narrative story = Narrative.of(replay, OptionalInt.empty());
         Row fold = story.rows().get(story.rows().size() - 2);
 
         assertThat(replay.messages()).hasSizeGreaterThan(1_000);
         assertThat(story.rows()).hasSizeLessThan(20);
-        assertThat(words(story))
-                .anyMatch(line -> line.startsWith("701 Client 1 sends like to n2."));
-        assertThat(fold.words().text())
-                .matches("[\\d,]+ routine steps: \\d+ messages \\(ping\\)\\.");
+        assertThat(words(story)).anyMatch(line -> line.startsWith("701 Client 1 sends like to n2."));
+        assertThat(fold.words().text()).matches("[\\d,]+ routine steps: \\d+ messages \\(ping\\)\\.");
         assertThat(Narrative.of(replay, OptionalInt.of(fold.line())).rows())
                 .hasSize(story.rows().size() + 100);
     }
 
     @Test
     void hundredsOfRequestsAreFoldedButNoFault() {
-        List<Request> requests =
-                IntStream.range(0, 400)
-                        .mapToObj(i -> Request.of(1 + 3 * i, 1, "n1", "like"))
-                        .toList();
+        List<Request> requests = IntStream.range(0, 400)
+                .mapToObj(i -> Request.of(1 + 3 * i, 1, "n1", "like"))
+                .toList();
 
         List<String> words = words(told(QUIET, requests, Fault.of(Kind.CLOCK, 600, 700, 25, "n3")));
 
         assertThat(words)
                 .hasSizeLessThan(25)
-                .contains(
-                        "600 n3's clock jumps back by 25 ms.",
-                        "700 n3's clock jumps ahead by 25 ms.")
-                .anyMatch(line ->
-                        line.matches(
-                                "\\d+ \\d+ more steps: \\d+ requests and \\d+ messages \\(add\\)\\."));
+                .contains("600 n3's clock jumps back by 25 ms.", "700 n3's clock jumps ahead by 25 ms.")
+                .anyMatch(line -> line.matches("\\d+ \\d+ more steps: \\d+ requests and \\d+ messages \\(add\\)\\."));
     }
 
     @Test
     void requestsAndFaultsAreToldWhenTheRecordingIsFull() {
-        Narrative story =
-                told(
-                        new Counters(1),
-                        List.of(Request.of(900, 1, "n1", "like")),
-                        Fault.crash(950, 960, "n2"));
+        Narrative story = told(new Counters(1), List.of(Request.of(900, 1, "n1", "like")), Fault.crash(950, 960, "n2"));
 
         assertThat(words(story))
                 .anyMatch(line -> line.contains("Too much happens to record it all."))
@@ -207,8 +167,7 @@ class NarrativeTest {
                         "950 n2 crashes.",
                         "960 n2 restarts.");
         assertThat(words(story).getLast()).endsWith("Client 9 gets 0 for total.");
-        assertThat(story.finalState())
-                .allMatch(change -> change.value().equals(Narrator.UNRECORDED));
+        assertThat(story.finalState()).allMatch(change -> change.value().equals(Narrator.UNRECORDED));
     }
 
     @Test
@@ -229,12 +188,12 @@ class NarrativeTest {
             assertThat(lines.stream().mapToInt(line -> line.requests).sum())
                     .isEqualTo(replay.requests().size());
             assertThat(lines.stream().filter(line -> line.words().text().contains("gives up")))
-                    .hasSameSizeAs(
-                            replay.requests().stream()
-                                    .filter(it -> it.outcome() == Answer.Outcome.UNKNOWN)
-                                    .toList());
+                    .hasSameSizeAs(replay.requests().stream()
+                            .filter(it -> it.outcome() == Answer.Outcome.UNKNOWN)
+                            .toList());
             assertThat(histories(lines)).isEqualTo(histories(replay));
-            assertThat(StoryView.of(Narrative.of(replay, OptionalInt.empty()), "").servers())
+            assertThat(StoryView.of(Narrative.of(replay, OptionalInt.empty()), "")
+                            .servers())
                     .hasSize(3);
         }
     }
@@ -244,13 +203,9 @@ class NarrativeTest {
         var values = new HashMap<String, List<String>>();
         replay.steps().stream()
                 .filter(step -> step.at() > 0)
-                .forEach(step ->
-                        step.changed()
-                                .forEach((field, value) ->
-                                        values.computeIfAbsent(
-                                                        step.server() + field,
-                                                        _ -> new ArrayList<>())
-                                                .add(value)));
+                .forEach(step -> step.changed()
+                        .forEach((field, value) -> values.computeIfAbsent(step.server() + field, _ -> new ArrayList<>())
+                                .add(value)));
         return values;
     }
 
@@ -259,16 +214,14 @@ class NarrativeTest {
         lines.stream()
                 .flatMap(line -> line.changes.stream())
                 .filter(change -> !change.field().isEmpty())
-                .forEach(it ->
-                        values.computeIfAbsent(it.server() + it.field(), _ -> new ArrayList<>())
-                                .add(it.value()));
+                .forEach(it -> values.computeIfAbsent(it.server() + it.field(), _ -> new ArrayList<>())
+                        .add(it.value()));
         return values;
     }
 
     @Test
     void valuesKeepTheirStringsAsTheyAre() {
-        assertThat(Sentence.value("{\"a\":[1,\"1\",\"b,\\\":c\"]}"))
-                .isEqualTo("{a: [1, \"1\", \"b,\\\":c\"]}");
+        assertThat(Sentence.value("{\"a\":[1,\"1\",\"b,\\\":c\"]}")).isEqualTo("{a: [1, \"1\", \"b,\\\":c\"]}");
         assertThat(Sentence.value("[1,\"ab…d\",\"e\":2]")).isEqualTo("[1, \"ab…d\",\"e\":2]");
     }
 }

@@ -15,22 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class OutcomeTest {
     private static Judgement judged(
-            Verdict verdict,
-            int stories,
-            String name,
-            String input,
-            String actual,
-            String message) {
-        var only =
-                new CaseResult(
-                        name,
-                        verdict,
-                        0,
-                        Optional.of(input),
-                        Optional.empty(),
-                        Optional.of(actual),
-                        "",
-                        message);
+            Verdict verdict, int stories, String name, String input, String actual, String message) {
+        var only = new CaseResult(
+                name, verdict, 0, Optional.of(input), Optional.empty(), Optional.of(actual), "", message);
         return new Judgement(
                 verdict,
                 ExerciseId.of("lab:like-counter"),
@@ -48,20 +35,15 @@ class OutcomeTest {
 
     @Test
     void undecidedStoriesAreCounted() {
-        assertThat(
-                        Outcome.of(
-                                        judged(Verdict.ACCEPTED, 1500, "undecided", "", "3.0", ""),
-                                        new Scope.All())
-                                .gist())
+        assertThat(Outcome.of(judged(Verdict.ACCEPTED, 1500, "undecided", "", "3.0", ""), new Scope.All())
+                        .gist())
                 .isEqualTo("Onsite found no bug in 1,500 stories, and couldn't decide 3 of them.");
     }
 
     @Test
     void aReplayThatIsUndecidedDoesNotEndWell() {
         Outcome outcome =
-                Outcome.of(
-                        judged(Verdict.ACCEPTED, 1, "undecided", "", "1.0", ""),
-                        new Scope.Custom(List.of()));
+                Outcome.of(judged(Verdict.ACCEPTED, 1, "undecided", "", "1.0", ""), new Scope.Custom(List.of()));
 
         assertThat(outcome.label()).isEqualTo("Undecided");
         assertThat(outcome.verdict()).isEqualTo(Verdict.JUDGE_ERROR);
@@ -72,39 +54,18 @@ class OutcomeTest {
         Story story = Counters.story(List.of(), List.of());
         String replay = new Counters(0).replay(story).json();
 
-        assertThat(
-                        Outcome.of(
-                                        judged(
-                                                Verdict.WRONG_ANSWER,
-                                                0,
-                                                "story",
-                                                story.json(),
-                                                replay,
-                                                "varies"),
-                                        new Scope.All())
-                                .caveat())
+        assertThat(Outcome.of(judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, "varies"), new Scope.All())
+                        .caveat())
                 .contains("doesn't end the same way each time", "Sort");
-        assertThat(
-                        Outcome.of(
-                                        judged(
-                                                Verdict.WRONG_ANSWER,
-                                                0,
-                                                "story",
-                                                story.json(),
-                                                replay,
-                                                ""),
-                                        new Scope.All())
-                                .caveat())
+        assertThat(Outcome.of(judged(Verdict.WRONG_ANSWER, 0, "story", story.json(), replay, ""), new Scope.All())
+                        .caveat())
                 .isEmpty();
     }
 
     @Test
     void aDamagedStoryIsNotShown() {
-        assertThat(
-                        Outcome.of(
-                                        judged(Verdict.WRONG_ANSWER, 0, "story", "{", "", ""),
-                                        new Scope.All())
-                                .sentence())
+        assertThat(Outcome.of(judged(Verdict.WRONG_ANSWER, 0, "story", "{", "", ""), new Scope.All())
+                        .sentence())
                 .startsWith("Onsite can't read the details");
     }
 }

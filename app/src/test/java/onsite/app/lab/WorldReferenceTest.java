@@ -14,8 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WorldReferenceTest {
-    private static final Pattern NAME =
-            Pattern.compile("`world\\.(?:disk\\(\\)\\.|[dD]isk\\.)?(\\w+)");
+    private static final Pattern NAME = Pattern.compile("`world\\.(?:disk\\(\\)\\.|[dD]isk\\.)?(\\w+)");
 
     @ParameterizedTest
     @CsvSource({
@@ -23,21 +22,17 @@ class WorldReferenceTest {
         "PYTHON, onsite_driver.py, '(def |self\\.)%s\\b'",
         "GO, onsite_driver.go, '(\\) |\\t)%s\\b'"
     })
-    void everyCallExistsInTheLanguage(Language language, String file, String declaration)
-            throws IOException {
-        List<String> names =
-                NAME.matcher(WorldReference.in(language, true))
-                        .results()
-                        .map(it -> it.group(1))
-                        .toList();
-        try (InputStream in =
-                Objects.requireNonNull(Lab.class.getResourceAsStream("program/" + file))) {
+    void everyCallExistsInTheLanguage(Language language, String file, String declaration) throws IOException {
+        List<String> names = NAME.matcher(WorldReference.in(language, true))
+                .results()
+                .map(it -> it.group(1))
+                .toList();
+        try (InputStream in = Objects.requireNonNull(Lab.class.getResourceAsStream("program/" + file))) {
             String world = new String(in.readAllBytes(), StandardCharsets.UTF_8);
 
             assertThat(names)
                     .hasSizeGreaterThan(17)
-                    .allSatisfy(name ->
-                            assertThat(world).containsPattern(declaration.replace("%s", name)));
+                    .allSatisfy(name -> assertThat(world).containsPattern(declaration.replace("%s", name)));
         }
     }
 }

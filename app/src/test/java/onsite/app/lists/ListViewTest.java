@@ -40,37 +40,31 @@ class ListViewTest {
 
     /// The first chapter is done, and the next step is in the second.
     private static ListView list(int size) {
-        List<Exercise> toys = IntStream.range(0, size).mapToObj(ListViewTest::exercise).toList();
-        var remembered =
-                new Remembered(
-                        Map.of(),
-                        Set.of(exercise(0).id(), exercise(1).id()),
-                        new TreeMap<>(),
-                        Map.of(),
-                        Map.of(),
-                        Map.of(),
-                        Map.of(),
-                        List.of());
-        var next =
-                new NextStep(
-                        Optional.of(exercise(2).id()),
-                        "Toy 2",
-                        "",
-                        Sketch.named("toy"),
-                        20,
-                        "",
-                        "Start",
-                        "/toy/toy-2",
-                        Optional.empty(),
-                        false);
+        List<Exercise> toys =
+                IntStream.range(0, size).mapToObj(ListViewTest::exercise).toList();
+        var remembered = new Remembered(
+                Map.of(),
+                Set.of(exercise(0).id(), exercise(1).id()),
+                new TreeMap<>(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                List.of());
+        var next = new NextStep(
+                Optional.of(exercise(2).id()),
+                "Toy 2",
+                "",
+                Sketch.named("toy"),
+                20,
+                "",
+                "Start",
+                "/toy/toy-2",
+                Optional.empty(),
+                false);
         return ListView.of(
                 new Area(List.of(new Shelf("toy", "Toys", () -> toys))),
-                new Standings(
-                        remembered,
-                        Progress.of(List.of()),
-                        Optional.empty(),
-                        Instant.EPOCH,
-                        ZoneOffset.UTC),
+                new Standings(remembered, Progress.of(List.of()), Optional.empty(), Instant.EPOCH, ZoneOffset.UTC),
                 Optional.of(next),
                 Optional.empty(),
                 0);
@@ -81,16 +75,12 @@ class ListViewTest {
         ListView list = list(20);
 
         assertThat(list.pictures()).isTrue();
-        assertThat(list.chapters())
-                .extracting(ListView.Chapter::open)
-                .containsExactly(false, true, true);
+        assertThat(list.chapters()).extracting(ListView.Chapter::open).containsExactly(false, true, true);
     }
 
     @Test
     void thePictureInThePanelIsNotShownAgain() {
-        assertThat(list(20).chapters().get(1).items())
-                .extracting(Item::address)
-                .containsExactly("/toy/toy-3");
+        assertThat(list(20).chapters().get(1).items()).extracting(Item::address).containsExactly("/toy/toy-3");
     }
 
     @Test
@@ -98,9 +88,7 @@ class ListViewTest {
         ListView list = list(21);
 
         assertThat(list.pictures()).isFalse();
-        assertThat(list.chapters())
-                .extracting(ListView.Chapter::open)
-                .containsExactly(false, true, false);
+        assertThat(list.chapters()).extracting(ListView.Chapter::open).containsExactly(false, true, false);
         assertThat(list.chapters().get(1).items())
                 .extracting(item -> item.next().isPresent())
                 .containsExactly(true, false);
@@ -113,8 +101,6 @@ class ListViewTest {
         assertThat(list.chapters().getFirst().items())
                 .extracting(Item::address)
                 .containsExactly("/toy/toy-1", "/toy/toy-0");
-        assertThat(list.chapters())
-                .extracting(ListView.Chapter::tally)
-                .containsExactly("2 of 2", "2", "17");
+        assertThat(list.chapters()).extracting(ListView.Chapter::tally).containsExactly("2 of 2", "2", "17");
     }
 }

@@ -43,12 +43,10 @@ class SearchByMeaningTest {
         assertThat(search.beside(List.of(), all, TYPED)).isEqualTo(new Similar(List.of(), true));
         background.remove().run();
 
-        assertThat(search.beside(List.of(), all, TYPED))
-                .isEqualTo(new Similar(List.of(stairs), false));
+        assertThat(search.beside(List.of(), all, TYPED)).isEqualTo(new Similar(List.of(stairs), false));
         assertThat(background).isEmpty();
 
         List<Exercise> more = List.of(stairs, exercise("steps", "Climb the staircase"));
-        assertThat(search.beside(List.of(), more, TYPED))
-                .isEqualTo(new Similar(List.of(stairs), true));
+        assertThat(search.beside(List.of(), more, TYPED)).isEqualTo(new Similar(List.of(stairs), true));
     }
 }

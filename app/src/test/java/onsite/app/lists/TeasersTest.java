@@ -17,13 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Exercises load without a question or a picture, but those that Onsite ships have them.
 class TeasersTest {
     @ParameterizedTest
-    @CsvSource({
-        "problems, false",
-        "threads, false",
-        "objects, true",
-        "designs, true",
-        "labs, true"
-    })
+    @CsvSource({"problems, false", "threads, false", "objects, true", "designs, true", "labs, true"})
     void everyExerciseHasItsOwnQuestion(String kind, boolean pictured) throws IOException {
         List<Path> folders;
         try (Stream<Path> entries = Files.list(TestContent.ALL.resolve(kind))) {

@@ -7,14 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WindowTest {
     @ParameterizedTest
-    @CsvSource({
-        "3, -1, 0, 3",
-        "12, 11, 0, 12",
-        "40, -1, 0, 10",
-        "40, 9, 0, 10",
-        "40, 25, 23, 33",
-        "40, 39, 30, 40"
-    })
+    @CsvSource({"3, -1, 0, 3", "12, 11, 0, 12", "40, -1, 0, 10", "40, 9, 0, 10", "40, 25, 23, 33", "40, 39, 30, 40"})
     void aboutTenRowsShowAndTheNextStepIsAmongThem(int size, int next, int from, int to) {
         assertThat(Window.of(size, next, 10)).isEqualTo(new Window(from, to));
     }

@@ -11,17 +11,13 @@ class BriefsTest {
     void everySystemDesignHasAScriptWithoutPlaceholders() {
         var designs = DesignInterviews.read(Path.of("../content")).interviews().values();
 
-        assertThat(designs.stream().map(Briefs::of))
-                .isNotEmpty()
-                .allSatisfy(brief -> {
-                    assertThat(brief.secrets().clarifications()).isNotEmpty();
-                    assertThat(brief.secrets().followUps()).isNotEmpty();
-                    assertThat(brief.secrets().signals().getFirst()).containsPattern("about \\d");
-                    assertThat(brief.asks() + brief.secrets().clarifications())
-                            .doesNotContainPattern("\\{[a-z-]+}");
-                    assertThat(brief.secrets().followUps().toString())
-                            .doesNotContainPattern("\\{[a-z-]+}");
-                    assertThat(SharedViews.picture(brief.reference())).isPresent();
-                });
+        assertThat(designs.stream().map(Briefs::of)).isNotEmpty().allSatisfy(brief -> {
+            assertThat(brief.secrets().clarifications()).isNotEmpty();
+            assertThat(brief.secrets().followUps()).isNotEmpty();
+            assertThat(brief.secrets().signals().getFirst()).containsPattern("about \\d");
+            assertThat(brief.asks() + brief.secrets().clarifications()).doesNotContainPattern("\\{[a-z-]+}");
+            assertThat(brief.secrets().followUps().toString()).doesNotContainPattern("\\{[a-z-]+}");
+            assertThat(SharedViews.picture(brief.reference())).isPresent();
+        });
     }
 }

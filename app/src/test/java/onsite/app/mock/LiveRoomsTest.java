@@ -22,7 +22,9 @@ class LiveRoomsTest {
     private static final String PRESENT = "{\"type\":\"presence\",\"there\":true}";
     private static final String ABSENT = "{\"type\":\"presence\",\"there\":false}";
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static Store store;
 
     private LiveRooms rooms;
@@ -154,8 +156,6 @@ class LiveRoomsTest {
             rooms.typed(LOOP, "code");
             rooms.changed(LOOP);
         }
-        assertThat(List.copyOf(overheard))
-                .isNotEmpty()
-                .noneMatch(signal -> signal.contains(LOOP.text()));
+        assertThat(List.copyOf(overheard)).isNotEmpty().noneMatch(signal -> signal.contains(LOOP.text()));
     }
 }

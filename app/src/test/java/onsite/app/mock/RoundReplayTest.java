@@ -36,20 +36,16 @@ class RoundReplayTest {
     }
 
     private RoundReplayTest begun() {
-        var plan =
-                new RoundPlan(
-                        Optional.empty(),
-                        1,
-                        RoundType.CODING,
-                        "Phone screen",
-                        45,
-                        List.of(
-                                new RoundPlan.Item(RoundType.CODING, ExerciseId.of("two-sum"), 35),
-                                new RoundPlan.Item(
-                                        RoundType.BEHAVIORAL,
-                                        ExerciseId.of("question:led-a-project"),
-                                        10)),
-                        OptionalDouble.of(0.25));
+        var plan = new RoundPlan(
+                Optional.empty(),
+                1,
+                RoundType.CODING,
+                "Phone screen",
+                45,
+                List.of(
+                        new RoundPlan.Item(RoundType.CODING, ExerciseId.of("two-sum"), 35),
+                        new RoundPlan.Item(RoundType.BEHAVIORAL, ExerciseId.of("question:led-a-project"), 10)),
+                OptionalDouble.of(0.25));
         events.add(new Event(ID, 0, Kind.ROUND, plan.json(), NOON));
         return this;
     }
@@ -90,9 +86,7 @@ class RoundReplayTest {
 
         List<RoundItem.Asked> asked = state().items().getFirst().asked();
 
-        assertThat(asked)
-                .extracting(RoundItem.Asked::text)
-                .containsExactly("hmm, sizes?", "sorted?", "");
+        assertThat(asked).extracting(RoundItem.Asked::text).containsExactly("hmm, sizes?", "sorted?", "");
         assertThat(asked)
                 .extracting(RoundItem.Asked::index)
                 .containsExactly(Optional.of(2), Optional.of(1), Optional.of(0));
@@ -100,9 +94,7 @@ class RoundReplayTest {
 
     @Test
     void noTimePassesInAPauseNorAfterTheEnd() throws Exception {
-        begun().at(10, Kind.PAUSED, "{}")
-                .at(10_000, Kind.RESUMED, "{}")
-                .at(10_005, Kind.ENDED, "{}");
+        begun().at(10, Kind.PAUSED, "{}").at(10_000, Kind.RESUMED, "{}").at(10_005, Kind.ENDED, "{}");
 
         assertThat(state().used(second(50_000))).isEqualTo(Duration.ofSeconds(15));
         assertThat(state().ended()).isTrue();
@@ -110,8 +102,7 @@ class RoundReplayTest {
 
     @Test
     void aClockThatIsSetBackTakesNoTimeAway() throws Exception {
-        begun().at(60, Kind.STAGE, "{'item':0,'stage':1}")
-                .at(20, Kind.STAGE, "{'item':0,'stage':2}");
+        begun().at(60, Kind.STAGE, "{'item':0,'stage':1}").at(20, Kind.STAGE, "{'item':0,'stage':2}");
 
         assertThat(state().used(second(0))).isEqualTo(Duration.ofSeconds(60));
     }
@@ -163,8 +154,7 @@ class RoundReplayTest {
 
     @Test
     void aPredictionIsMadeOnceAndComesBeforeOnesOwnGrades() throws Exception {
-        begun().at(5, Kind.ENDED, "{}")
-                .at(6, Kind.GRADED, "{'grades':{'testing':'no'},'by':'self'}");
+        begun().at(5, Kind.ENDED, "{}").at(6, Kind.GRADED, "{'grades':{'testing':'no'},'by':'self'}");
         assertThat(state().given()).isEmpty();
 
         at(7, Kind.PREDICTED, "{'grades':{'testing':'yes'}}")

@@ -54,8 +54,7 @@ class TypedQuestionTest {
 
     private static List<Typed> read(String file) {
         try (var in = TypedQuestionTest.class.getResourceAsStream(file)) {
-            String text =
-                    new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+            String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
             return text.lines().map(line -> typed(line.split("\t"))).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -64,12 +63,11 @@ class TypedQuestionTest {
 
     private static Typed typed(String[] line) {
         String first = line[1].replaceFirst("[ |].*", "");
-        int expected =
-                switch (first) {
-                    case "none", "says" -> NONE; // words alone can't find a quote
-                    case "constraints" -> TypedQuestion.CONSTRAINTS;
-                    default -> Integer.parseInt(first);
-                };
+        int expected = switch (first) {
+            case "none", "says" -> NONE; // words alone can't find a quote
+            case "constraints" -> TypedQuestion.CONSTRAINTS;
+            default -> Integer.parseInt(first);
+        };
         return new Typed(line[2], expected, meant(line[0], line[2]));
     }
 
@@ -90,8 +88,7 @@ class TypedQuestionTest {
     @Test
     void aConfidentAnswerIsRarelyWrong() {
         assertThat(percent(answerable(), Typed::wrong)).isLessThan(4);
-        Stream<Typed> others =
-                Stream.of(SEEN, HELD_OUT).flatMap(List::stream).filter(t -> !t.answerable());
+        Stream<Typed> others = Stream.of(SEEN, HELD_OUT).flatMap(List::stream).filter(t -> !t.answerable());
         assertThat(percent(others, Typed::wrong)).isLessThan(5);
     }
 
@@ -132,12 +129,10 @@ class TypedQuestionTest {
             var questions = Clarifications.of(problem);
             var suggested = new TreeMap<>(questions);
             suggested.keySet().removeIf(Quotes::isQuote);
-            suggested.forEach((number, question) ->
-                    assertThat(
-                                    Clarifications.meant(
-                                            TestModels.WORDS_ALONE, question.question(), questions))
-                            .as(question.question())
-                            .isEqualTo(new Meant(true, List.of(number))));
+            suggested.forEach((number, question) -> assertThat(
+                            Clarifications.meant(TestModels.WORDS_ALONE, question.question(), questions))
+                    .as(question.question())
+                    .isEqualTo(new Meant(true, List.of(number))));
         }
     }
 

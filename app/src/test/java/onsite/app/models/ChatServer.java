@@ -70,13 +70,12 @@ public final class ChatServer implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            var request =
-                    new Request(
-                            exchange.getRequestURI().getPath(),
-                            exchange.getRequestHeaders()
-                                    .getOrDefault("Authorization", List.of(""))
-                                    .getFirst(),
-                            JSON.readTree(exchange.getRequestBody()));
+            var request = new Request(
+                    exchange.getRequestURI().getPath(),
+                    exchange.getRequestHeaders()
+                            .getOrDefault("Authorization", List.of(""))
+                            .getFirst(),
+                    JSON.readTree(exchange.getRequestBody()));
             requests.add(request);
             Response response = behavior.to(request);
             byte[] body = response.body().getBytes(StandardCharsets.UTF_8);

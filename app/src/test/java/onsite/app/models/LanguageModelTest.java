@@ -30,8 +30,7 @@ class LanguageModelTest {
     }
 
     private String reply(Duration patience) throws LanguageModel.Unavailable {
-        return new LanguageModel(
-                        new ModelServer(URI.create(server.address()), "tiny", KEY), patience)
+        return new LanguageModel(new ModelServer(URI.create(server.address()), "tiny", KEY), patience)
                 .reply(List.of(new LanguageModel.Message("user", "Hello")), 50);
     }
 
@@ -43,9 +42,7 @@ class LanguageModelTest {
         ChatServer.Request sent = server.requests().getFirst();
         assertThat(sent.path()).isEqualTo("/v1/chat/completions");
         assertThat(sent.authorization()).isEqualTo("Bearer " + KEY);
-        assertThat(sent.body().toString())
-                .isEqualTo(
-                        """
+        assertThat(sent.body().toString()).isEqualTo("""
                         {"model":"tiny","stream":false,"messages":[{"role":"user","content":"Hello"}],"max_tokens":50}\
                         """);
     }
@@ -62,18 +59,15 @@ class LanguageModelTest {
     void aRefusalGetsOneSentenceWithoutTheKeyAndNoSecondRequest(int status, String sentence) {
         server.behave(_ -> new Response(status, "Bad key " + KEY));
 
-        assertThatThrownBy(() -> reply(PATIENT))
-                .hasMessageContaining(sentence)
-                .hasMessageNotContaining(KEY);
+        assertThatThrownBy(() -> reply(PATIENT)).hasMessageContaining(sentence).hasMessageNotContaining(KEY);
         assertThat(server.requests()).hasSize(1);
     }
 
     @Test
     void aServerThatWantsTheNewerLimitGetsIt() throws Exception {
-        server.behave(request ->
-                request.body().has("max_completion_tokens")
-                        ? ChatServer.saying("Hi")
-                        : new Response(400, "Use max_completion_tokens instead."));
+        server.behave(request -> request.body().has("max_completion_tokens")
+                ? ChatServer.saying("Hi")
+                : new Response(400, "Use max_completion_tokens instead."));
 
         assertThat(reply(PATIENT)).isEqualTo("Hi");
     }
@@ -87,26 +81,14 @@ class LanguageModelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "http://localhost:1",
-                "http://localhost:1/v1/",
-                "http://localhost:1/v1/chat/completions"
-            })
+    @ValueSource(strings = {"http://localhost:1", "http://localhost:1/v1/", "http://localhost:1/v1/chat/completions"})
     void addressesAreReadAsPeopleCopyThem(String typed) {
         assertThat(ModelServer.address(typed)).contains(URI.create("http://localhost:1/v1"));
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "",
-                "localhost:1",
-                "ftp://localhost",
-                "http://a:b@localhost",
-                "http://localhost?key=1",
-                "a b"
-            })
+            strings = {"", "localhost:1", "ftp://localhost", "http://a:b@localhost", "http://localhost?key=1", "a b"})
     void otherAddressesAreRefused(String typed) {
         assertThat(ModelServer.address(typed)).isEmpty();
     }

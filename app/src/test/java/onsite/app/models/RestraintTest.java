@@ -56,7 +56,6 @@ class RestraintTest {
 
     @Test
     void aProbeIsAtMostTwoQuestions() {
-        assertThat(kept(Task.PROBE, "**Interviewer:** I see. Why? How? When?"))
-                .isEqualTo("Why? How?");
+        assertThat(kept(Task.PROBE, "**Interviewer:** I see. Why? How? When?")).isEqualTo("Why? How?");
     }
 }

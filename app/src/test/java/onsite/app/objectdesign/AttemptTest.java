@@ -33,12 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 class AttemptTest {
     private static final SortedMap<Slug, ObjectDesign> ALL =
             ObjectDesigns.read(TestContent.ALL).designs();
-    private static final ObjectDesign LOT =
-            Objects.requireNonNull(ALL.get(new Slug("parking-lot")));
+    private static final ObjectDesign LOT = Objects.requireNonNull(ALL.get(new Slug("parking-lot")));
     private static final List<Task> TASKS = Task.tasks(LOT);
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private Store store;
 
     @BeforeEach
@@ -62,11 +63,7 @@ class AttemptTest {
                 .accept(
                         Person.LOCAL,
                         id,
-                        new Submission(
-                                task.id(),
-                                Language.JAVA,
-                                task.stage().reference(),
-                                Optional.empty()),
+                        new Submission(task.id(), Language.JAVA, task.stage().reference(), Optional.empty()),
                         new Scope.All(),
                         at);
         store.submissions().judged(id, Judgements.accepted(), at);

@@ -19,41 +19,33 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClassDiagramTest {
     @Test
     void linesLeadToSupertypesAndFields() {
-        DesignStage stage =
-                Objects.requireNonNull(
-                                ObjectDesigns.read(TestContent.ALL)
-                                        .designs()
-                                        .get(new Slug("parking-lot")))
-                        .stages()
-                        .getLast();
+        DesignStage stage = Objects.requireNonNull(
+                        ObjectDesigns.read(TestContent.ALL).designs().get(new Slug("parking-lot")))
+                .stages()
+                .getLast();
 
         assertThat(ClassDiagram.of(stage.given(), stage.reference(), Map.of()).words())
-                .isEqualTo(
-                        "Classes: ParkingLot implements Garage, ParkingLot has Prices,"
-                                + " ParkingLot has Reservations, ParkingLot has Spots,"
-                                + " Reservations has Spot, Reservations has Vehicle,"
-                                + " Spot has Size, Spots has Spot, Ticket has Spot,"
-                                + " Ticket has Vehicle, Vehicle has Size.");
+                .isEqualTo("Classes: ParkingLot implements Garage, ParkingLot has Prices,"
+                        + " ParkingLot has Reservations, ParkingLot has Spots,"
+                        + " Reservations has Spot, Reservations has Vehicle,"
+                        + " Spot has Size, Spots has Spot, Ticket has Spot,"
+                        + " Ticket has Vehicle, Vehicle has Size.");
     }
 
     @ParameterizedTest
     @CsvSource({"PYTHON, Hold", "GO, hold"})
     void pythonAndGoAreDrawnToo(Language language, String hold) {
-        DesignStage stage =
-                Objects.requireNonNull(
-                                ObjectDesigns.read(TestContent.FEW)
-                                        .designs()
-                                        .get(new Slug("parking-lot")))
-                        .in(language)
-                        .orElseThrow()
-                        .stages()
-                        .getLast();
+        DesignStage stage = Objects.requireNonNull(
+                        ObjectDesigns.read(TestContent.FEW).designs().get(new Slug("parking-lot")))
+                .in(language)
+                .orElseThrow()
+                .stages()
+                .getLast();
 
-        assertThat(
-                        ClassDiagram.of(stage.given(), stage.reference(), Map.of())
-                                .words()
-                                .replaceAll("^Classes: |\\.$", "")
-                                .split(", "))
+        assertThat(ClassDiagram.of(stage.given(), stage.reference(), Map.of())
+                        .words()
+                        .replaceAll("^Classes: |\\.$", "")
+                        .split(", "))
                 .filteredOn(line -> !line.equals("Prices has Size")) // only Go names that type
                 .containsExactlyInAnyOrder(
                         "ParkingLot implements Garage",
@@ -75,25 +67,22 @@ class ClassDiagramTest {
     @Test
     void codeThatIsHalfTypedIsDrawn() {
         var random = new Random(1);
-        ObjectDesign lot =
-                Objects.requireNonNull(
-                        ObjectDesigns.read(TestContent.FEW).designs().get(new Slug("parking-lot")));
+        ObjectDesign lot = Objects.requireNonNull(
+                ObjectDesigns.read(TestContent.FEW).designs().get(new Slug("parking-lot")));
         for (int i = 0; i < 100; i++) {
-            DesignStage stage = lot.in(lot.languages().get(i % 3)).orElseThrow().stages().getLast();
+            DesignStage stage =
+                    lot.in(lot.languages().get(i % 3)).orElseThrow().stages().getLast();
             var files = new TreeMap<>(stage.reference());
             files.replaceAll((_, text) ->
-                    text.substring(0, random.nextInt(text.length()))
-                            + text.substring(random.nextInt(text.length())));
+                    text.substring(0, random.nextInt(text.length())) + text.substring(random.nextInt(text.length())));
 
-            assertThat(ClassDiagram.of(stage.given(), files, Map.of()).words())
-                    .contains("Vehicle has Size");
+            assertThat(ClassDiagram.of(stage.given(), files, Map.of()).words()).contains("Vehicle has Size");
         }
     }
 
     @Test
     void whatOnlyACommentMethodOrTextNamesIsNoPart() {
-        String car =
-                """
+        String car = """
                 /* An Engine. */
                 class Car {
                     private final Wheel wheel = new Wheel(new Tire()); // no Seat
@@ -107,12 +96,11 @@ class ClassDiagramTest {
 
                 interface Wheel {}
                 """;
-        var files =
-                Map.of(
-                        "Car.java", car,
-                        "Engine.java", "class Engine {}",
-                        "Seat.java", "class Seat {}",
-                        "Tire.java", "class Tire {}");
+        var files = Map.of(
+                "Car.java", car,
+                "Engine.java", "class Engine {}",
+                "Seat.java", "class Seat {}",
+                "Tire.java", "class Tire {}");
 
         ClassDiagram diagram = ClassDiagram.of(Map.of(), files, Map.of("Car.java", ""));
 

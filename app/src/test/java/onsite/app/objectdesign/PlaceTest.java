@@ -6,8 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PlaceTest {
-    private static final String SPOTS =
-            """
+    private static final String SPOTS = """
             class Spots {
                 void release(Spot spot) {
                     throw new UnsupportedOperationException();
@@ -18,20 +17,15 @@ class PlaceTest {
 
     @Test
     void startersInPythonAndGoAreRecognized() {
-        var files =
-                Map.of(
-                        "a.py",
-                        "def park(self):\n    raise NotImplementedError",
-                        "a.go",
-                        "func (l *Lot) Park(v Vehicle) (Ticket, bool) {\n\tpanic(\"not implemented\")");
+        var files = Map.of(
+                "a.py",
+                "def park(self):\n    raise NotImplementedError",
+                "a.go",
+                "func (l *Lot) Park(v Vehicle) (Ticket, bool) {\n\tpanic(\"not implemented\")");
 
-        assertThat(
-                        Place.in("NotImplementedError in a.py, line 2")
-                                .flatMap(it -> it.unwritten(files)))
+        assertThat(Place.in("NotImplementedError in a.py, line 2").flatMap(it -> it.unwritten(files)))
                 .contains("park");
-        assertThat(
-                        Place.in("panic in a.go, line 2: not implemented")
-                                .flatMap(it -> it.unwritten(files)))
+        assertThat(Place.in("panic in a.go, line 2: not implemented").flatMap(it -> it.unwritten(files)))
                 .contains("Park");
     }
 
@@ -39,14 +33,12 @@ class PlaceTest {
     void aMethodThatIsStillToBeWrittenIsNamed() {
         var files = Map.of("Spots.java", SPOTS);
 
-        assertThat(
-                        Place.in("UnsupportedOperationException in Spots.java, line 3")
-                                .flatMap(place -> place.unwritten(files)))
+        assertThat(Place.in("UnsupportedOperationException in Spots.java, line 3")
+                        .flatMap(place -> place.unwritten(files)))
                 .contains("release");
         // An immutable list throws the same exception, but that's a bug in finished code.
-        assertThat(
-                        Place.in("UnsupportedOperationException in Spots.java, line 5: null")
-                                .flatMap(place -> place.unwritten(files)))
+        assertThat(Place.in("UnsupportedOperationException in Spots.java, line 5: null")
+                        .flatMap(place -> place.unwritten(files)))
                 .isEmpty();
         assertThat(Place.in("Van B is refused")).isEmpty();
     }

@@ -43,12 +43,10 @@ class ReworkTest {
     @ValueSource(ints = {2, 3})
     void aCopyForEachStageIsMoreReworkThanAGoodDesignNeeds(int stage) throws IOException {
         var stages = Objects.requireNonNull(ALL.get(new Slug("parking-lot"))).stages();
-        Rework good =
-                Rework.between(
-                        stages.get(stage - 2).reference(), stages.get(stage - 1).reference());
+        Rework good = Rework.between(
+                stages.get(stage - 2).reference(), stages.get(stage - 1).reference());
 
-        assertThat(Rework.between(copies(stage - 1), copies(stage)).lines())
-                .isGreaterThan(good.lines());
+        assertThat(Rework.between(copies(stage - 1), copies(stage)).lines()).isGreaterThan(good.lines());
     }
 
     private static Map<String, String> copies(int stage) throws IOException {

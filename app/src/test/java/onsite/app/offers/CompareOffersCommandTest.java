@@ -21,21 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CompareOffersCommandTest {
     private static final Path CONTENT = TestContent.ALL;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private Ran compare(String... words) {
         String[] all = new String[words.length + 2];
         all[0] = "offers";
         all[1] = "compare";
         System.arraycopy(words, 0, all, 2, words.length);
-        return Ran.of(
-                Map.of(),
-                directory,
-                CONTENT,
-                Optional.empty(),
-                Clock.systemUTC(),
-                port -> port,
-                all);
+        return Ran.of(Map.of(), directory, CONTENT, Optional.empty(), Clock.systemUTC(), port -> port, all);
     }
 
     private static String example(String name) {
@@ -48,19 +42,13 @@ class CompareOffersCommandTest {
 
     @Test
     void examplesAreComparedInEightyColumns() {
-        Ran ran =
-                compare(
-                        example("google"),
-                        example("amazon"),
-                        example("startup"),
-                        example("counter-offer"));
+        Ran ran = compare(example("google"), example("amazon"), example("startup"), example("counter-offer"));
 
         assertThat(ran.err()).isEmpty();
         assertThat(ran.exit()).isZero();
         assertThat(ran.out().lines())
                 .allMatch(line -> line.codePointCount(0, line.length()) <= 80)
-                .anyMatch(line ->
-                        line.matches("Amazon +\\$235K +\\$285K +\\$410K +\\$410K +\\$335K"));
+                .anyMatch(line -> line.matches("Amazon +\\$235K +\\$285K +\\$410K +\\$410K +\\$335K"));
     }
 
     @Test
@@ -72,12 +60,10 @@ class CompareOffersCommandTest {
         assertThat(offers.get(0).get("company").textValue()).isEqualTo("Amazon");
         assertThat(offers.get(0).get("average").intValue()).isEqualTo(335_000);
         assertThat(offers.get(0).get("years").get(2).toString())
-                .isEqualTo(
-                        "{\"year\":3,\"cash\":210000,\"equity\":200000,\"benefits\":0,\"total\":410000}");
+                .isEqualTo("{\"year\":3,\"cash\":210000,\"equity\":200000,\"benefits\":0,\"total\":410000}");
         assertThat(offers.get(1).get("exits").toString())
-                .isEqualTo(
-                        "[{\"exitValue\":250000000,\"payout\":0},{\"exitValue\":500000000,\"payout\":0},"
-                                + "{\"exitValue\":1000000000,\"payout\":500000}]");
+                .isEqualTo("[{\"exitValue\":250000000,\"payout\":0},{\"exitValue\":500000000,\"payout\":0},"
+                        + "{\"exitValue\":1000000000,\"payout\":500000}]");
     }
 
     @ParameterizedTest
@@ -130,10 +116,7 @@ class CompareOffersCommandTest {
 
     @Test
     void emptyListsMeanNothing() throws IOException {
-        Ran ran =
-                compare(
-                        "--json",
-                        file("company: Acme\nbase: 100000\nsignOn: []\nequity: {grants: []}"));
+        Ran ran = compare("--json", file("company: Acme\nbase: 100000\nsignOn: []\nequity: {grants: []}"));
 
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out()).contains("\"average\":100000");
@@ -150,8 +133,7 @@ class CompareOffersCommandTest {
     }
 
     private String file(String name, String text) throws IOException {
-        return Files.writeString(
-                        directory.resolve(name + ".yaml"), "company: " + name + "\n" + text)
+        return Files.writeString(directory.resolve(name + ".yaml"), "company: " + name + "\n" + text)
                 .toString();
     }
 
@@ -165,10 +147,7 @@ class CompareOffersCommandTest {
     void aWorseOfferWithALongerGrantDoesNotChangeTheWinner() throws IOException {
         String alpha = file("Alpha", "base: 150K\nequity: {grants: [{value: 400K}]}");
         String beta = file("Beta", "base: 240K");
-        String gamma =
-                file(
-                        "Gamma",
-                        "base: 100K\nequity: {grants: [{value: 50K, schedule: [20,20,20,20,20]}]}");
+        String gamma = file("Gamma", "base: 100K\nequity: {grants: [{value: 50K, schedule: [20,20,20,20,20]}]}");
 
         assertThat(compare(alpha, beta).out()).startsWith("Alpha pays more");
         assertThat(flowing(compare(alpha, beta, gamma)))
@@ -196,31 +175,19 @@ class CompareOffersCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "UTF-8, true",
-        "UTF-16LE, true",
-        "UTF-16BE, true",
-        "UTF-16LE, false",
-        "UTF-16BE, false"
-    })
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"})
     void filesAreReadAsWindowsSavesThem(Charset charset, boolean hasMark) throws IOException {
-        String text =
-                "signOn: 5.000\r\nbase: 85.000\r\ncompany: \"Société Générale 🏦 <b>&\"\r\ncurrency: €\r\n";
-        Path file =
-                Files.write(
-                        directory.resolve("saved.yaml"),
-                        ((hasMark ? "\uFEFF" : "") + text).getBytes(charset));
+        String text = "signOn: 5.000\r\nbase: 85.000\r\ncompany: \"Société Générale 🏦 <b>&\"\r\ncurrency: €\r\n";
+        Path file = Files.write(directory.resolve("saved.yaml"), ((hasMark ? "\uFEFF" : "") + text).getBytes(charset));
 
-        assertThat(compare(file.toString()).out())
-                .startsWith("Société Générale 🏦 <b>& pays €86.3K a year.");
+        assertThat(compare(file.toString()).out()).startsWith("Société Générale 🏦 <b>& pays €86.3K a year.");
     }
 
     @Test
     void preferencesWithoutAPriceGiveARange() throws IOException {
-        String file =
-                file(
-                        "Fernhill",
-                        "base: 165K\noptions: {shares: 100000, strike: 2, fullyDilutedShares: 100M, preferences: 120M}");
+        String file = file(
+                "Fernhill",
+                "base: 165K\noptions: {shares: 100000, strike: 2, fullyDilutedShares: 100M, preferences: 120M}");
 
         // A share gets $3.80 if investors take their $120M and own nothing, and $5 if they convert.
         assertThat(flowing(compare(file)))
@@ -233,21 +200,12 @@ class CompareOffersCommandTest {
         String euros = file("Zalando", "base: €100K");
         String dollars = file("Acme", "base: 105K");
 
-        assertThat(
-                        flowing(
-                                compare(
-                                        "--rate",
-                                        "EUR=1,10",
-                                        "--rate-date",
-                                        "12.03.2024",
-                                        euros,
-                                        dollars)))
+        assertThat(flowing(compare("--rate", "EUR=1,10", "--rate-date", "12.03.2024", euros, dollars)))
                 .startsWith("Zalando pays more.")
                 .contains("1 EUR = 1.1 USD on Mar 12, 2024", "it averages $110K", "+$5K in base");
         assertThat(compare("--json", "--rate", "EUR=1.1", euros, dollars).out())
                 .contains("\"converted\":{\"currency\":\"USD\",\"average\":110000}");
-        assertThat(compare("--rate", "GBP=1.3", euros, dollars).err())
-                .contains("These have none: EUR, USD.");
+        assertThat(compare("--rate", "GBP=1.3", euros, dollars).err()).contains("These have none: EUR, USD.");
         assertThat(compare("--rate", "EUR=0", euros, dollars).exit()).isEqualTo(2);
     }
 }

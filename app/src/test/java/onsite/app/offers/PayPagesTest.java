@@ -11,17 +11,16 @@ import org.junit.jupiter.api.Test;
 class PayPagesTest {
     @Test
     void theHeadlineAboutPayFollowsThePlace() {
-        var table =
-                new PayTable(
-                        2024,
-                        List.of("Junior", "Senior", "Staff"),
-                        List.of(
-                                new PayTable.Company("A", "", List.of(100, 300, 500)),
-                                new PayTable.Company("B", "", List.of(100, 200, 500))),
-                        List.of(new PayTable.Place("Remote", new Span(75, 90))),
-                        List.of(),
-                        List.of(),
-                        List.of());
+        var table = new PayTable(
+                2024,
+                List.of("Junior", "Senior", "Staff"),
+                List.of(
+                        new PayTable.Company("A", "", List.of(100, 300, 500)),
+                        new PayTable.Company("B", "", List.of(100, 200, 500))),
+                List.of(new PayTable.Place("Remote", new Span(75, 90))),
+                List.of(),
+                List.of(),
+                List.of());
 
         assertThat(PayPages.headline(table, 0)).contains("Senior roles pay $150K to $270K.");
     }

@@ -36,41 +36,38 @@ class DesignLanguagesTest {
     void aPlanOnlyHasObjectDesignsInTheCandidatesLanguages(@TempDir Path folder) {
         Content content = TestContent.all();
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
-            var planning =
-                    new Planning(
-                            content,
-                            new PracticeHistory(
-                                    store.journal(),
-                                    new PastRounds(store.journal().sessions()),
-                                    Feature.exercises(Features.ALL, content, store.journal()),
-                                    new Scheduler(Schedule.DEFAULT),
-                                    ZoneOffset.UTC,
-                                    () -> Instant.parse("2100-01-01T00:00:00Z")),
-                            Clock.fixed(
-                                    MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC),
-                                    ZoneOffset.UTC));
+            var planning = new Planning(
+                    content,
+                    new PracticeHistory(
+                            store.journal(),
+                            new PastRounds(store.journal().sessions()),
+                            Feature.exercises(Features.ALL, content, store.journal()),
+                            new Scheduler(Schedule.DEFAULT),
+                            ZoneOffset.UTC,
+                            () -> Instant.parse("2100-01-01T00:00:00Z")),
+                    Clock.fixed(MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC), ZoneOffset.UTC));
 
             assertThat(designs(planning, Set.of(Language.PYTHON)))
                     .contains("parking-lot")
                     .doesNotContain("chess");
-            assertThat(designs(planning, Set.of(Language.PYTHON, Language.JAVA))).contains("chess");
+            assertThat(designs(planning, Set.of(Language.PYTHON, Language.JAVA)))
+                    .contains("chess");
             assertThat(designs(planning, Set.of())).contains("chess");
         }
     }
 
     private static List<String> designs(Planning planning, Set<Language> languages) {
-        var target =
-                new StoredTarget(
-                        Optional.of(new Slug("amazon")),
-                        Level.SENIOR,
-                        MONDAY.plusWeeks(12),
-                        240,
-                        new TreeSet<>(),
-                        new TreeSet<>(),
-                        new TreeSet<>(languages),
-                        new TreeSet<>(),
-                        MONDAY,
-                        Instant.EPOCH);
+        var target = new StoredTarget(
+                Optional.of(new Slug("amazon")),
+                Level.SENIOR,
+                MONDAY.plusWeeks(12),
+                240,
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new TreeSet<>(languages),
+                new TreeSet<>(),
+                MONDAY,
+                Instant.EPOCH);
         return ((Plan) planning.plan(target))
                 .days().stream()
                         .flatMap(day -> day.sessions().stream())

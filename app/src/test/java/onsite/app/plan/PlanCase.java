@@ -103,8 +103,7 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
         for (Slug company : CONTENT.interview().companies().keySet()) {
             for (Level level : Level.values()) {
                 for (int days : new int[] {9, 42, 84}) {
-                    targets.add(
-                            target(company, level, days, days == 9 ? 60 : 120, Optional.empty()));
+                    targets.add(target(company, level, days, days == 9 ? 60 : 120, Optional.empty()));
                 }
             }
         }
@@ -116,31 +115,27 @@ record PlanCase(Company company, Level level, int days, Plan plan) {
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
             Exercises exercises = Feature.exercises(Features.ALL, CONTENT, store.journal());
             exercises.all().forEach(exercise -> EXERCISES.put(exercise.id(), exercise));
-            var planning =
-                    new Planning(
-                            CONTENT,
-                            new PracticeHistory(
-                                    store.journal(),
-                                    new PastRounds(store.journal().sessions()),
-                                    exercises,
-                                    new Scheduler(Schedule.DEFAULT),
-                                    ZoneOffset.UTC,
-                                    () -> Instant.parse("2100-01-01T00:00:00Z")),
-                            Clock.fixed(
-                                    MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC),
-                                    ZoneOffset.UTC));
+            var planning = new Planning(
+                    CONTENT,
+                    new PracticeHistory(
+                            store.journal(),
+                            new PastRounds(store.journal().sessions()),
+                            exercises,
+                            new Scheduler(Schedule.DEFAULT),
+                            ZoneOffset.UTC,
+                            () -> Instant.parse("2100-01-01T00:00:00Z")),
+                    Clock.fixed(MONDAY.atTime(12, 0).toInstant(ZoneOffset.UTC), ZoneOffset.UTC));
             for (StoredTarget target : targets) {
-                Company company = planning.company(target.company().orElseThrow()).orElseThrow();
+                Company company =
+                        planning.company(target.company().orElseThrow()).orElseThrow();
                 int days = (int) MONDAY.datesUntil(target.date()).count();
-                cases.add(
-                        new PlanCase(company, target.level(), days, (Plan) planning.plan(target)));
+                cases.add(new PlanCase(company, target.level(), days, (Plan) planning.plan(target)));
             }
         }
         return cases;
     }
 
-    static StoredTarget target(
-            Slug company, Level level, int days, int minutes, Optional<String> list) {
+    static StoredTarget target(Slug company, Level level, int days, int minutes, Optional<String> list) {
         return new StoredTarget(
                 Optional.of(company),
                 level,

@@ -44,20 +44,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlanRulesTest {
     /// How much of a senior's time goes to each round, in percent and without cards. Domain
     /// questions count as design if the company has no domain round.
-    private static final Map<String, Map<RoundType, Integer>> SHARES =
-            Map.ofEntries(
-                    shares("google", 62, 21, 9),
-                    shares("amazon", 50, 17, 18, RoundType.OBJECT_DESIGN, 8),
-                    shares("meta", 51, 22, 13, RoundType.ASSISTED, 7),
-                    shares("microsoft", 52, 20, 12, RoundType.OBJECT_DESIGN, 9),
-                    shares("apple", 45, 18, 10, RoundType.DOMAIN, 12, RoundType.OBJECT_DESIGN, 8),
-                    shares("uber", 57, 24, 12),
-                    shares("linkedin", 57, 24, 12),
-                    shares("coinbase", 57, 24, 12),
-                    shares("airbnb", 45, 27, 12, RoundType.CROSS_FUNCTIONAL, 9),
-                    shares("stripe", 45, 18, 3, RoundType.INTEGRATION, 15, RoundType.DEBUGGING, 12),
-                    shares("netflix", 29, 28, 9, RoundType.PROJECT, 13, RoundType.CODE_REVIEW, 13),
-                    shares("startups", 47, 20, 12, RoundType.PROJECT, 14));
+    private static final Map<String, Map<RoundType, Integer>> SHARES = Map.ofEntries(
+            shares("google", 62, 21, 9),
+            shares("amazon", 50, 17, 18, RoundType.OBJECT_DESIGN, 8),
+            shares("meta", 51, 22, 13, RoundType.ASSISTED, 7),
+            shares("microsoft", 52, 20, 12, RoundType.OBJECT_DESIGN, 9),
+            shares("apple", 45, 18, 10, RoundType.DOMAIN, 12, RoundType.OBJECT_DESIGN, 8),
+            shares("uber", 57, 24, 12),
+            shares("linkedin", 57, 24, 12),
+            shares("coinbase", 57, 24, 12),
+            shares("airbnb", 45, 27, 12, RoundType.CROSS_FUNCTIONAL, 9),
+            shares("stripe", 45, 18, 3, RoundType.INTEGRATION, 15, RoundType.DEBUGGING, 12),
+            shares("netflix", 29, 28, 9, RoundType.PROJECT, 13, RoundType.CODE_REVIEW, 13),
+            shares("startups", 47, 20, 12, RoundType.PROJECT, 14));
 
     private static Map.Entry<String, Map<RoundType, Integer>> shares(
             String company, int coding, int design, int behavioral, Object... others) {
@@ -107,8 +106,7 @@ class PlanRulesTest {
     }
 
     static Stream<PlanCase> ofSixWeeksForSeniors() {
-        return ofWeeksWithCoding()
-                .filter(each -> each.days() == 42 && each.level() == Level.SENIOR);
+        return ofWeeksWithCoding().filter(each -> each.days() == 42 && each.level() == Level.SENIOR);
     }
 
     @ParameterizedTest
@@ -126,10 +124,9 @@ class PlanRulesTest {
                 assertThat(session.items().isEmpty()).isEqualTo(session.kind() == Kind.MOCK);
             }
         }
-        List<ExerciseId> fresh =
-                each.sessions(Kind.NEW).stream()
-                        .map(session -> session.items().getFirst())
-                        .toList();
+        List<ExerciseId> fresh = each.sessions(Kind.NEW).stream()
+                .map(session -> session.items().getFirst())
+                .toList();
         assertThat(fresh).doesNotHaveDuplicates();
     }
 
@@ -141,8 +138,7 @@ class PlanRulesTest {
         assertThat(first.getFirst().round()).isEqualTo(RoundType.CODING);
         assertThat(first)
                 .anyMatch(session ->
-                        session.round() == RoundType.CODING
-                                && exercise(session).difficulty() == Difficulty.MEDIUM)
+                        session.round() == RoundType.CODING && exercise(session).difficulty() == Difficulty.MEDIUM)
                 .anyMatch(session -> session.round() == RoundType.BEHAVIORAL);
     }
 
@@ -152,8 +148,7 @@ class PlanRulesTest {
         Map<Integer, List<Difficulty>> byDay = new HashMap<>();
         each.problems()
                 .forEach((problem, day) ->
-                        byDay.computeIfAbsent(day, _ -> new ArrayList<>())
-                                .add(problem.difficulty()));
+                        byDay.computeIfAbsent(day, _ -> new ArrayList<>()).add(problem.difficulty()));
         assertThat(byDay.values())
                 .allMatch(day -> day.size() <= 3)
                 .allMatch(day -> day.stream().filter(d -> d != Difficulty.EASY).count() <= 2)
@@ -165,9 +160,8 @@ class PlanRulesTest {
     void cryptoAndSuffixArraysAreForThoseWhoAskForThem(PlanCase each) {
         assertThat(each.sessions(Kind.NEW).stream().map(PlanCase::exercise))
                 .noneMatch(exercise -> exercise.topics().contains("suffix-array"))
-                .noneMatch(exercise ->
-                        exercise.topics().contains("crypto")
-                                && !each.company().typical().themes().contains("crypto"));
+                .noneMatch(exercise -> exercise.topics().contains("crypto")
+                        && !each.company().typical().themes().contains("crypto"));
     }
 
     @ParameterizedTest
@@ -196,9 +190,8 @@ class PlanRulesTest {
         Map<Exercise, Integer> problems = each.problems();
         Set<Slug> wanted = new HashSet<>(typical.problems());
         // Juniors have no hard problems.
-        wanted.removeIf(slug ->
-                each.level() == Level.JUNIOR
-                        && difficulty(ExerciseId.problem(slug)) == Difficulty.HARD);
+        wanted.removeIf(
+                slug -> each.level() == Level.JUNIOR && difficulty(ExerciseId.problem(slug)) == Difficulty.HARD);
         assertThat(problems.keySet().stream().map(problem -> problem.id().slug()))
                 .containsAll(wanted);
         for (String topic : typical.topics()) {
@@ -218,15 +211,15 @@ class PlanRulesTest {
     @MethodSource("ofWeeks")
     void seniorsAnswerAllTypicalQuestions(PlanCase each) {
         if (each.level() != Level.JUNIOR) {
-            assertThat(each.sessions(Kind.NEW).stream().map(s -> s.items().getFirst().slug()))
+            assertThat(each.sessions(Kind.NEW).stream()
+                            .map(s -> s.items().getFirst().slug()))
                     .containsAll(each.company().typical().questions());
         }
     }
 
     /// One problem over the limit is fine.
     private static void assertAtMost(double part, Set<Exercise> all, Predicate<Exercise> which) {
-        assertThat(all.stream().filter(which).count() - 1)
-                .isLessThanOrEqualTo((long) (part * all.size()));
+        assertThat(all.stream().filter(which).count() - 1).isLessThanOrEqualTo((long) (part * all.size()));
     }
 
     @ParameterizedTest
@@ -235,7 +228,8 @@ class PlanRulesTest {
         Set<Exercise> problems = each.problems().keySet();
         Company.Typical typical = each.company().typical();
         // Where a company's topics are all about graphs, 35 % would leave too few of them.
-        boolean graphs = Set.of("uber", "linkedin").contains(each.company().slug().text());
+        boolean graphs =
+                Set.of("uber", "linkedin").contains(each.company().slug().text());
 
         assertAtMost(0.2, problems, problem -> isIn(problem, Category.ARRAYS_AND_STRINGS));
         assertAtMost(graphs ? 0.55 : 0.35, problems, p -> isIn(p, Category.TREES_AND_GRAPHS));
@@ -245,9 +239,8 @@ class PlanRulesTest {
                 assertAtMost(
                         0.05,
                         problems,
-                        problem ->
-                                problem.topics().getFirst().equals(topic)
-                                        && !typical.problems().contains(problem.id().slug()));
+                        problem -> problem.topics().getFirst().equals(topic)
+                                && !typical.problems().contains(problem.id().slug()));
             }
         }
         // Juniors run out of problems about the company's topics.
@@ -304,7 +297,8 @@ class PlanRulesTest {
     @ParameterizedTest
     @MethodSource("ofWeeks")
     void everyRoundGetsItsShareOfTheTime(PlanCase each) {
-        Map<RoundType, Integer> shares = new HashMap<>(SHARES.get(each.company().slug().text()));
+        Map<RoundType, Integer> shares =
+                new HashMap<>(SHARES.get(each.company().slug().text()));
         boolean hasDomain = shares.containsKey(RoundType.DOMAIN);
         if (each.codes() && each.level() == Level.JUNIOR) {
             int freed = shares.getOrDefault(RoundType.DESIGN, 5) - 5;
@@ -318,18 +312,12 @@ class PlanRulesTest {
         }
         double all = each.plan().minutes();
         shares.forEach((type, percent) -> {
-            double minutes =
-                    each.minutes(session ->
-                            session.kind() != Kind.CARDS
-                                    && (session.round() == type
-                                            || type == RoundType.DESIGN
-                                                    && !hasDomain
-                                                    && session.round() == RoundType.DOMAIN));
+            double minutes = each.minutes(session -> session.kind() != Kind.CARDS
+                    && (session.round() == type
+                            || type == RoundType.DESIGN && !hasDomain && session.round() == RoundType.DOMAIN));
             // Onsite has too few problems to fill a junior's time. Cards and other rounds get it.
             boolean fewer = type == RoundType.CODING && each.level() == Level.JUNIOR;
-            assertThat(100 * minutes / all)
-                    .as(type.label())
-                    .isBetween(percent - (fewer ? 20 : 4.5), percent + 4.5);
+            assertThat(100 * minutes / all).as(type.label()).isBetween(percent - (fewer ? 20 : 4.5), percent + 4.5);
         });
     }
 
@@ -346,41 +334,33 @@ class PlanRulesTest {
             }
         }
         List<Exercise> onlyOnce = new ArrayList<>();
-        each.problems()
-                .forEach((problem, day) -> {
-                    LocalDate solved = each.plan().days().get(day).date();
-                    List<LocalDate> again = reviews.getOrDefault(problem.id(), List.of());
-                    assertThat(again).as(problem.name()).isNotEmpty();
-                    assertThat(again.getFirst())
-                            .as(problem.name())
-                            .isBetween(solved.plusDays(2), solved.plusDays(6));
-                    if (problem.difficulty() == Difficulty.EASY) {
-                        assertThat(again).hasSize(1);
-                    } else if (day < each.size() * 45 / 100 && again.size() == 1) {
-                        onlyOnce.add(problem);
-                    } else if (day < each.size() * 45 / 100) {
-                        assertThat(again.get(1))
-                                .isBetween(
-                                        again.getFirst().plusDays(7),
-                                        again.getFirst().plusDays(28));
-                    }
-                });
+        each.problems().forEach((problem, day) -> {
+            LocalDate solved = each.plan().days().get(day).date();
+            List<LocalDate> again = reviews.getOrDefault(problem.id(), List.of());
+            assertThat(again).as(problem.name()).isNotEmpty();
+            assertThat(again.getFirst()).as(problem.name()).isBetween(solved.plusDays(2), solved.plusDays(6));
+            if (problem.difficulty() == Difficulty.EASY) {
+                assertThat(again).hasSize(1);
+            } else if (day < each.size() * 45 / 100 && again.size() == 1) {
+                onlyOnce.add(problem);
+            } else if (day < each.size() * 45 / 100) {
+                assertThat(again.get(1))
+                        .isBetween(
+                                again.getFirst().plusDays(7), again.getFirst().plusDays(28));
+            }
+        });
         // Second reviews get what first ones leave of a day's fifth. For juniors and in long plans,
         // that's little.
         if (each.level() != Level.JUNIOR && each.days() == 42) {
-            long early =
-                    each.problems().entrySet().stream()
-                            .filter(solved ->
-                                    solved.getKey().difficulty() != Difficulty.EASY
-                                            && solved.getValue() < each.size() * 45 / 100)
-                            .count();
+            long early = each.problems().entrySet().stream()
+                    .filter(solved -> solved.getKey().difficulty() != Difficulty.EASY
+                            && solved.getValue() < each.size() * 45 / 100)
+                    .count();
             assertThat(2L * onlyOnce.size()).isLessThanOrEqualTo(early);
         }
-        double minutes =
-                each.minutes(s -> s.kind() == Kind.REVIEW && s.round() == RoundType.CODING);
+        double minutes = each.minutes(s -> s.kind() == Kind.REVIEW && s.round() == RoundType.CODING);
         // For some staff engineers, coding gets only a third of the time.
-        assertThat(100 * minutes / each.plan().minutes())
-                .isBetween(each.level() == Level.STAFF ? 9.0 : 12.0, 20.5);
+        assertThat(100 * minutes / each.plan().minutes()).isBetween(each.level() == Level.STAFF ? 9.0 : 12.0, 20.5);
     }
 
     @ParameterizedTest
@@ -393,21 +373,21 @@ class PlanRulesTest {
                 .contains("level-order", "grid-islands", "lru-cache", "coin-change")
                 .containsAnyOf("can-finish", "course-order")
                 .contains("valid-search-tree", "three-sum", "merge-intervals", "search-rotated");
-        for (String topic :
-                List.of(
-                        "digit-dp",
-                        "interval-dp",
-                        "bitmask-dp",
-                        "game-theory",
-                        "minimum-spanning-tree",
-                        "strongly-connected-components",
-                        "bridges",
-                        "bits",
-                        "geometry")) {
+        for (String topic : List.of(
+                "digit-dp",
+                "interval-dp",
+                "bitmask-dp",
+                "game-theory",
+                "minimum-spanning-tree",
+                "strongly-connected-components",
+                "bridges",
+                "bits",
+                "geometry")) {
             if (!typical.topics().contains(topic)) {
                 assertThat(problems)
                         .as(topic)
-                        .filteredOn(problem -> !typical.problems().contains(problem.id().slug()))
+                        .filteredOn(problem ->
+                                !typical.problems().contains(problem.id().slug()))
                         // Subsets and sets of digits can be stored as bits, but nobody has to.
                         .filteredOn(problem -> !problem.topics().contains("hash-set"))
                         .filteredOn(problem -> !problem.topics().contains("recursion"))
@@ -421,37 +401,25 @@ class PlanRulesTest {
     void thereIsTimeForManyProblems() {
         Map<String, Integer> least = Map.of("google", 50, "amazon", 38);
         ofSixWeeksForSeniors()
-                .forEach(each ->
-                        assertThat(each.problems().size())
-                                .as(each.toString())
-                                .isGreaterThanOrEqualTo(
-                                        least.getOrDefault(each.company().slug().text(), 33)));
-        assertThat(
-                        ofSixWeeksForSeniors()
-                                .filter(each -> each.company().slug().text().equals("google"))
-                                .flatMap(each -> each.problems().keySet().stream())
-                                .map(problem -> problem.id().slug().text()))
-                .contains(
-                        "longest-palindromic-substring",
-                        "subsets",
-                        "distinct-permutations",
-                        "word-dictionary")
+                .forEach(each -> assertThat(each.problems().size())
+                        .as(each.toString())
+                        .isGreaterThanOrEqualTo(
+                                least.getOrDefault(each.company().slug().text(), 33)));
+        assertThat(ofSixWeeksForSeniors()
+                        .filter(each -> each.company().slug().text().equals("google"))
+                        .flatMap(each -> each.problems().keySet().stream())
+                        .map(problem -> problem.id().slug().text()))
+                .contains("longest-palindromic-substring", "subsets", "distinct-permutations", "word-dictionary")
                 .contains("partition-equal-subset", "minimum-covering-window", "merge-k-lists");
     }
 
     @ParameterizedTest
     @MethodSource("ofSixWeeksForSeniors")
     void aPlanWithBehavioralRoundsHasTheStoriesThatEveryoneAsksFor(PlanCase each) {
-        if (each.company().rounds().stream()
-                .anyMatch(round -> round.type() == RoundType.BEHAVIORAL)) {
-            assertThat(
-                            each.sessions(Kind.NEW).stream()
-                                    .map(session -> exercise(session).id().slug().text()))
-                    .contains(
-                            "conflict-with-coworker",
-                            "learnt-from-failure",
-                            "greatest-impact",
-                            "why-this-mission");
+        if (each.company().rounds().stream().anyMatch(round -> round.type() == RoundType.BEHAVIORAL)) {
+            assertThat(each.sessions(Kind.NEW).stream()
+                            .map(session -> exercise(session).id().slug().text()))
+                    .contains("conflict-with-coworker", "learnt-from-failure", "greatest-impact", "why-this-mission");
         }
     }
 
@@ -489,20 +457,19 @@ class PlanRulesTest {
             }
         }
         // For debugging, Onsite has only mock rounds.
-        var first =
-                mocks.entrySet().stream()
-                        .filter(mock -> mock.getValue() != RoundType.DEBUGGING)
-                        .findFirst()
-                        .orElseThrow();
+        var first = mocks.entrySet().stream()
+                .filter(mock -> mock.getValue() != RoundType.DEBUGGING)
+                .findFirst()
+                .orElseThrow();
         assertThat(first.getKey()).isLessThan(each.size() / 3);
         assertThat(first.getValue() == RoundType.CODING).isEqualTo(each.codes());
         assertThat(mocks).doesNotContainKey(each.size() - 1);
         each.company().rounds().stream()
-                .filter(round -> round.phase() == Phase.ONSITE && round.onlyFor().isEmpty())
-                .forEach(round ->
-                        assertThat(mocks.values().stream().filter(round.type()::equals))
-                                .as(round.type().label())
-                                .hasSizeGreaterThanOrEqualTo(2));
+                .filter(round ->
+                        round.phase() == Phase.ONSITE && round.onlyFor().isEmpty())
+                .forEach(round -> assertThat(mocks.values().stream().filter(round.type()::equals))
+                        .as(round.type().label())
+                        .hasSizeGreaterThanOrEqualTo(2));
         for (int day = each.size() * 5 / 6; day < each.size() - 1; day++) {
             assertThat(mocks).containsKey(day);
         }
@@ -516,10 +483,9 @@ class PlanRulesTest {
         Map<Exercise, Integer> designs = each.first(RoundType.DESIGN);
         assertThat(designs.values().stream().findFirst().orElseThrow()).isLessThanOrEqualTo(1);
         if (each.level() != Level.JUNIOR) {
-            long mocks =
-                    each.sessions(Kind.MOCK).stream()
-                            .filter(s -> s.round() == RoundType.DESIGN)
-                            .count();
+            long mocks = each.sessions(Kind.MOCK).stream()
+                    .filter(s -> s.round() == RoundType.DESIGN)
+                    .count();
             assertThat(designs.size() + mocks).isGreaterThanOrEqualTo(each.size() * 2 / 6 * 5 / 6);
         }
     }
@@ -527,24 +493,18 @@ class PlanRulesTest {
     @ParameterizedTest
     @MethodSource("ofNineDays")
     void shortPlansHaveWhatMattersMost(PlanCase each) {
-        List<RoundType> mocks = each.sessions(Kind.MOCK).stream().map(Session::round).toList();
+        List<RoundType> mocks =
+                each.sessions(Kind.MOCK).stream().map(Session::round).toList();
         assertThat(mocks).hasSize(2);
         assertThat(each.first(RoundType.DESIGN)).isNotEmpty();
         if (each.codes()) {
             assertThat(mocks).containsOnly(RoundType.CODING);
             Set<Exercise> problems = each.problems().keySet();
-            for (String topic :
-                    List.of(
-                            "sliding-window",
-                            "trees",
-                            "graphs",
-                            "binary-search",
-                            "dynamic-programming")) {
+            for (String topic : List.of("sliding-window", "trees", "graphs", "binary-search", "dynamic-programming")) {
                 assertThat(problems)
                         .as(topic)
-                        .anyMatch(problem ->
-                                problem.difficulty() == Difficulty.MEDIUM
-                                        && problem.topics().contains(topic));
+                        .anyMatch(problem -> problem.difficulty() == Difficulty.MEDIUM
+                                && problem.topics().contains(topic));
             }
             assertThat(problems).noneMatch(problem -> problem.difficulty() == Difficulty.HARD);
         }
@@ -575,44 +535,35 @@ class PlanRulesTest {
 
         assertThat((double) counts.easy()).isCloseTo(3 * tenth, within(2.0));
         assertThat((double) counts.medium()).isCloseTo(6 * tenth, within(2.0));
-        assertThat((double) counts.hard())
-                .isCloseTo(each.level() == Level.JUNIOR ? 0 : tenth, within(2.0));
+        assertThat((double) counts.hard()).isCloseTo(each.level() == Level.JUNIOR ? 0 : tenth, within(2.0));
         assertThat(each.problems().keySet())
                 .extracting(problem -> problem.id().slug().text())
                 .contains("longest-palindromic-substring");
     }
 
     private static PlanCase google(Path folder, int days, int minutes, Optional<String> list) {
-        return PlanCase.of(
-                        folder,
-                        List.of(
-                                PlanCase.target(
-                                        new Slug("google"), Level.SENIOR, days, minutes, list)))
+        return PlanCase.of(folder, List.of(PlanCase.target(new Slug("google"), Level.SENIOR, days, minutes, list)))
                 .getFirst();
     }
 
     @Test
     void everyProblemIsPlannedIfTheHoursAllowIt(@TempDir Path folder) {
-        assertThat(google(folder, 84, 180, Optional.empty()).problems())
-                .hasSizeGreaterThanOrEqualTo(180);
+        assertThat(google(folder, 84, 180, Optional.empty()).problems()).hasSizeGreaterThanOrEqualTo(180);
         assertThat(google(folder, 98, 240, Optional.empty()).problems().keySet())
-                .containsAll(
-                        EXERCISES.values().stream()
-                                .filter(each -> each.id().is(ExerciseId.PROBLEM))
-                                .toList());
+                .containsAll(EXERCISES.values().stream()
+                        .filter(each -> each.id().is(ExerciseId.PROBLEM))
+                        .toList());
     }
 
     @Test
     void anHourADayIsNotSpentWaitingForSecondReviews(@TempDir Path folder) {
-        assertThat(google(folder, 42, 60, Optional.empty()).problems())
-                .hasSizeGreaterThanOrEqualTo(20);
+        assertThat(google(folder, 42, 60, Optional.empty()).problems()).hasSizeGreaterThanOrEqualTo(20);
     }
 
     @Test
     void aListComesBeforeOtherProblemsAndWhatIsLeftOutIsSaid(@TempDir Path folder) {
-        KnownList list =
-                KnownList.named(KnownList.read(TestContent.all().root()), "NeetCode 150")
-                        .orElseThrow();
+        KnownList list = KnownList.named(KnownList.read(TestContent.all().root()), "NeetCode 150")
+                .orElseThrow();
         PlanCase enough = google(folder, 84, 180, Optional.of(list.id()));
         PlanCase brief = google(folder, 28, 120, Optional.of(list.id()));
 
@@ -620,7 +571,6 @@ class PlanRulesTest {
                 .containsAll(EXERCISES.values().stream().filter(list::has).toList());
         assertThat(enough.plan().gaveWay()).noneMatch(sentence -> sentence.contains("your list"));
         assertThat(brief.problems().keySet()).allMatch(list::has);
-        assertThat(brief.plan().gaveWay())
-                .anyMatch(sentence -> sentence.contains("problems on your list"));
+        assertThat(brief.plan().gaveWay()).anyMatch(sentence -> sentence.contains("problems on your list"));
     }
 }

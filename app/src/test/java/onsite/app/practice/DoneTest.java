@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DoneTest {
     private static final int STEPS = 90;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
@@ -28,7 +29,9 @@ class DoneTest {
             expected = candidate.remembered();
             long newest = store.journal().done().newest();
             assertThat(RandomPractice.history(store).now()).isEqualTo(expected);
-            assertThat(store.journal().done().newest()).as("nothing was missing").isEqualTo(newest);
+            assertThat(store.journal().done().newest())
+                    .as("nothing was missing")
+                    .isEqualTo(newest);
         }
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
                 Statement statement = connection.createStatement()) {

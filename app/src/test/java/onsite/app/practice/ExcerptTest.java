@@ -15,15 +15,13 @@ class ExcerptTest {
 
     @Test
     void everyOccurrenceInANameIsMarked() {
-        assertThat(shown(Excerpt.whole("Sum of Sums", List.of("sum"))))
-                .isEqualTo("[Sum] of [Sum]s");
+        assertThat(shown(Excerpt.whole("Sum of Sums", List.of("sum")))).isEqualTo("[Sum] of [Sum]s");
         assertThat(shown(Excerpt.whole("Trees", List.of()))).isEqualTo("Trees");
     }
 
     @Test
     void onlyBeginningsOfWordsAreMarkedInAStatement() {
-        assertThat(shown(Excerpt.around("Resumed: the sum.", List.of("sum"))))
-                .isEqualTo("Resumed: the [sum].");
+        assertThat(shown(Excerpt.around("Resumed: the sum.", List.of("sum")))).isEqualTo("Resumed: the [sum].");
     }
 
     @Test
@@ -43,7 +41,6 @@ class ExcerptTest {
 
     @Test
     void letterThatGrowsInLowerCaseMovesNothing() {
-        assertThat(shown(Excerpt.around("İİİİ needle", List.of("needle"))))
-                .isEqualTo("İİİİ [needle]");
+        assertThat(shown(Excerpt.around("İİİİ needle", List.of("needle")))).isEqualTo("İİİİ [needle]");
     }
 }

@@ -35,7 +35,9 @@ class ExerciseSearchTest {
     static void readTheContent(@TempDir Path home) {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             Content content = TestContent.all();
-            all = Feature.exercises(Features.ALL, content, store.journal()).all().toList();
+            all = Feature.exercises(Features.ALL, content, store.journal())
+                    .all()
+                    .toList();
         }
     }
 
@@ -66,8 +68,7 @@ class ExerciseSearchTest {
     @Tag("long")
     @ParameterizedTest
     @CsvFileSource(resources = "known-names.tsv", delimiter = '\t')
-    void everyProblemIsFoundByTheNameAndNumberThatPeopleKnow(
-            String slug, String number, String name) {
+    void everyProblemIsFoundByTheNameAndNumberThatPeopleKnow(String slug, String number, String name) {
         assertThat(found(name)).startsWith(slug);
         if (number != null) {
             assertThat(found("leetcode " + number)).startsWith(slug);
@@ -139,8 +140,6 @@ class ExerciseSearchTest {
 
     @Test
     void nothingTypedFitsEverything() {
-        assertThat(search.find(all.stream(), "  "))
-                .extracting(Found::exercise)
-                .containsExactlyElementsOf(all);
+        assertThat(search.find(all.stream(), "  ")).extracting(Found::exercise).containsExactlyElementsOf(all);
     }
 }

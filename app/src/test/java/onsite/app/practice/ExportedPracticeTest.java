@@ -34,7 +34,8 @@ class ExportedPracticeTest {
     private static final int EXCHANGES = 3;
     private static final int STEPS = 25;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private static String exported(Store store) throws IOException {
         var out = new ByteArrayOutputStream();
@@ -44,9 +45,7 @@ class ExportedPracticeTest {
 
     private static Map<String, Integer> imported(Store store, String export) throws IOException {
         return new Archive(store, store.journal(), EventCheck::complaint)
-                .read(
-                        new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8)),
-                        "backup.json")
+                .read(new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }
 
@@ -102,8 +101,7 @@ class ExportedPracticeTest {
     /// Changes a random column of a random row in every table.
     private static List<String> damage(Path file, Random random) throws SQLException {
         List<String> done = new ArrayList<>();
-        try (Connection connection =
-                        DriverManager.getConnection("jdbc:sqlite:" + file + "?foreign_keys=off");
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file + "?foreign_keys=off");
                 Statement statement = connection.createStatement()) {
             statement.execute("pragma ignore_check_constraints = on");
             Map<String, List<String>> columns = new TreeMap<>();
@@ -117,20 +115,20 @@ class ExportedPracticeTest {
                 }
             }
             for (var table : columns.entrySet()) {
-                String column = table.getValue().get(random.nextInt(table.getValue().size()));
+                String column =
+                        table.getValue().get(random.nextInt(table.getValue().size()));
                 if (!column.equals("n")) {
-                    done.add(
-                            "update or ignore "
-                                    + table.getKey()
-                                    + " set "
-                                    + column
-                                    + " = "
-                                    + ODD.get(random.nextInt(ODD.size()))
-                                    + " where rowid = (select rowid from "
-                                    + table.getKey()
-                                    + " order by rowid limit 1 offset "
-                                    + random.nextInt(3)
-                                    + ")");
+                    done.add("update or ignore "
+                            + table.getKey()
+                            + " set "
+                            + column
+                            + " = "
+                            + ODD.get(random.nextInt(ODD.size()))
+                            + " where rowid = (select rowid from "
+                            + table.getKey()
+                            + " order by rowid limit 1 offset "
+                            + random.nextInt(3)
+                            + ")");
                 }
             }
             for (String change : done) {

@@ -52,7 +52,9 @@ class LoopReadinessTest {
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
     private static final Clock CLOCK = Clock.fixed(NOON, ZoneOffset.UTC);
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private Store store;
     private PracticeHistory history;
     private LoopReadiness readiness;
@@ -63,31 +65,17 @@ class LoopReadinessTest {
     void open() {
         store = Store.open(directory.resolve("onsite.db"));
         var rounds = new PastRounds(store.journal().sessions());
-        history =
-                new PracticeHistory(
-                        store.journal(),
-                        rounds,
-                        Feature.exercises(Features.ALL, ALL, store.journal()),
-                        new Scheduler(Schedule.DEFAULT),
-                        ZoneOffset.UTC,
-                        () -> Instant.parse("2100-01-01T00:00:00Z"));
+        history = new PracticeHistory(
+                store.journal(),
+                rounds,
+                Feature.exercises(Features.ALL, ALL, store.journal()),
+                new Scheduler(Schedule.DEFAULT),
+                ZoneOffset.UTC,
+                () -> Instant.parse("2100-01-01T00:00:00Z"));
         var scores = new RoundScores(store.journal(), ALL.catalog(), Stage::ids, CLOCK);
-        readiness =
-                new LoopReadiness(
-                        store.journal().entries(Kind.TARGET),
-                        history,
-                        rounds,
-                        scores::vote,
-                        ALL.interview(),
-                        CLOCK);
-        sessions =
-                new Sessions(
-                        store.journal(),
-                        scores,
-                        CLOCK,
-                        new Random(5),
-                        readiness::foreseen,
-                        changedLoops::add);
+        readiness = new LoopReadiness(
+                store.journal().entries(Kind.TARGET), history, rounds, scores::vote, ALL.interview(), CLOCK);
+        sessions = new Sessions(store.journal(), scores, CLOCK, new Random(5), readiness::foreseen, changedLoops::add);
     }
 
     @AfterEach
@@ -102,25 +90,21 @@ class LoopReadinessTest {
                 .orElseThrow();
     }
 
-    private void happened(SessionId id, SessionLog.Kind kind, String body, Duration after)
-            throws Exception {
+    private void happened(SessionId id, SessionLog.Kind kind, String body, Duration after) throws Exception {
         JsonNode json = new ObjectMapper().readTree(body.replace('\'', '"'));
         store.journal().sessions().append(id, kind, json, NOON.plus(after));
     }
 
     /// A round with one question, of which the interviewer thinks alike in everything.
     private void mock(RoundType type, String question, String grade) throws Exception {
-        var plan =
-                new RoundPlan(
-                        Optional.empty(),
-                        1,
-                        type,
-                        type.label(),
-                        45,
-                        List.of(
-                                new RoundPlan.Item(
-                                        type, ExerciseId.question(new Slug(question)), 45)),
-                        OptionalDouble.empty());
+        var plan = new RoundPlan(
+                Optional.empty(),
+                1,
+                type,
+                type.label(),
+                45,
+                List.of(new RoundPlan.Item(type, ExerciseId.question(new Slug(question)), 45)),
+                OptionalDouble.empty());
         SessionId id = sessions.begin(plan);
         happened(id, SessionLog.Kind.STAGE, "{'item':0,'stage':1}", Duration.ofMinutes(6));
         happened(id, SessionLog.Kind.ENDED, "{}", Duration.ofMinutes(40));
@@ -136,8 +120,7 @@ class LoopReadinessTest {
         assertThat(readiness.loop()).isEqualTo(Loop.TYPICAL);
         assertThat(readiness.rounds(history.now()))
                 .extracting(RoundReadiness::discipline)
-                .containsExactlyInAnyOrder(
-                        Discipline.CODING, Discipline.DESIGN, Discipline.BEHAVIORAL);
+                .containsExactlyInAnyOrder(Discipline.CODING, Discipline.DESIGN, Discipline.BEHAVIORAL);
         assertThat(of(Discipline.DESIGN).raises()).hasSize(3);
     }
 
@@ -176,11 +159,7 @@ class LoopReadinessTest {
                 "{'number':1,'type':'design','name':'Design','minutes':45,'items':[]}",
                 Duration.ZERO);
         happened(id, SessionLog.Kind.ENDED, "{}", Duration.ofMinutes(1));
-        happened(
-                id,
-                SessionLog.Kind.GRADED,
-                "{'by':'interviewer','grades':{'a':'no'}}",
-                Duration.ofMinutes(2));
+        happened(id, SessionLog.Kind.GRADED, "{'by':'interviewer','grades':{'a':'no'}}", Duration.ofMinutes(2));
 
         assertThat(of(Discipline.DESIGN).reason()).contains("haven't done a mock round");
     }
@@ -188,21 +167,15 @@ class LoopReadinessTest {
     /// A round with one question. Only the candidate graded it, with a strong yes.
     private void selfRated(String notes, Duration end) throws Exception {
         var question = ExerciseId.question(new Slug("url-shortener"));
-        SessionId id =
-                sessions.begin(
-                        new RoundPlan(
-                                Optional.empty(),
-                                1,
-                                RoundType.DESIGN,
-                                "Design",
-                                45,
-                                List.of(new RoundPlan.Item(RoundType.DESIGN, question, 45)),
-                                OptionalDouble.empty()));
-        happened(
-                id,
-                SessionLog.Kind.NOTES,
-                "{'item':0,'text':'%s'}".formatted(notes),
-                Duration.ZERO);
+        SessionId id = sessions.begin(new RoundPlan(
+                Optional.empty(),
+                1,
+                RoundType.DESIGN,
+                "Design",
+                45,
+                List.of(new RoundPlan.Item(RoundType.DESIGN, question, 45)),
+                OptionalDouble.empty()));
+        happened(id, SessionLog.Kind.NOTES, "{'item':0,'text':'%s'}".formatted(notes), Duration.ZERO);
         happened(id, SessionLog.Kind.ENDED, "{}", end);
         happened(id, SessionLog.Kind.PREDICTED, "{'grades':{'a':'strong-yes'}}", end);
         happened(id, SessionLog.Kind.GRADED, "{'by':'self','grades':{'a':'strong-yes'}}", end);
@@ -249,10 +222,7 @@ class LoopReadinessTest {
     void whoeverWatchesALoopIsToldThatItsDesignInterviewEnded() {
         var design = new RoundPlan.Item(RoundType.DESIGN, ExerciseId.of("design:news-feed"), 45);
         SessionId loop = SessionId.next(new Random(7));
-        var plan =
-                RoundPlan.single(design.type(), design.exercise(), 45)
-                        .json()
-                        .put("loop", loop.text());
+        var plan = RoundPlan.single(design.type(), design.exercise(), 45).json().put("loop", loop.text());
         String round = sessions.begin(RoundPlan.read(plan).orElseThrow()).text();
         sessions.ownRooms().enter(round, design, "/design/news-feed/1");
         changedLoops.clear();
@@ -267,9 +237,7 @@ class LoopReadinessTest {
     void ownGradesInAMockRoundNeitherAddToPracticeNorHideIt() throws Exception {
         ExerciseId question = ExerciseId.question(new Slug("url-shortener"));
         Instant yesterday = NOON.minus(Duration.ofDays(1));
-        store.journal()
-                .done()
-                .add(Done.rated(question, Rating.HARD, Duration.ofMinutes(40), yesterday));
+        store.journal().done().add(Done.rated(question, Rating.HARD, Duration.ofMinutes(40), yesterday));
         double before = of(Discipline.DESIGN).practice();
 
         selfRated("Everything I said.", Duration.ofMinutes(45));
@@ -292,9 +260,9 @@ class LoopReadinessTest {
     void timeIsShownByStage() throws Exception {
         mock(RoundType.DESIGN, "url-shortener", "yes");
 
-        List<StageTimes.OfRound> times =
-                StageTimes.of(
-                        new PastRounds(store.journal().sessions()).all(), ALL.interview().frames());
+        List<StageTimes.OfRound> times = StageTimes.of(
+                new PastRounds(store.journal().sessions()).all(),
+                ALL.interview().frames());
 
         assertThat(times).hasSize(1);
         assertThat(times.getFirst().stages())

@@ -51,7 +51,9 @@ class PracticeHistoryTest {
     private static final Slug CARD = ALL.decks().cards().getFirst().id();
     private static final Slug TWO_SUM = new Slug("two-sum");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final Random random = new Random(7);
     private Store store;
     private PracticeHistory history;
@@ -78,9 +80,7 @@ class PracticeHistoryTest {
     }
 
     private void review(Rating rating, Instant at) {
-        store.journal()
-                .done()
-                .add(Done.rated(ExerciseId.card(CARD), rating, Duration.ofSeconds(9), at));
+        store.journal().done().add(Done.rated(ExerciseId.card(CARD), rating, Duration.ofSeconds(9), at));
     }
 
     private SubmissionId submitted(Judgement judgement, Instant at) {
@@ -118,11 +118,7 @@ class PracticeHistoryTest {
         Known card = history.now().of(ExerciseId.card(CARD)).orElseThrow();
 
         assertThat(card.memory())
-                .isEqualTo(
-                        expected(
-                                SCHEDULER,
-                                List.of(Rating.GOOD, Rating.HARD),
-                                List.of(NOON, later)));
+                .isEqualTo(expected(SCHEDULER, List.of(Rating.GOOD, Rating.HARD), List.of(NOON, later)));
         assertThat(card.times()).isEqualTo(2);
         assertThat(history.now()).isEqualTo(fresh().now());
     }
@@ -151,19 +147,13 @@ class PracticeHistoryTest {
 
         assertThat(history.now().of(ExerciseId.card(CARD)))
                 .map(Known::memory)
-                .contains(
-                        expected(
-                                SCHEDULER,
-                                List.of(Rating.EASY, Rating.GOOD),
-                                List.of(earlier, NOON)));
+                .contains(expected(SCHEDULER, List.of(Rating.EASY, Rating.GOOD), List.of(earlier, NOON)));
     }
 
     @Test
     void aSolvedProblemIsRatedByItsEvidence() {
         submitted(Judgements.wrong(), NOON);
-        store.journal()
-                .interviews()
-                .record(TWO_SUM, InterviewLog.Help.HINT, 0, NOON.plusSeconds(60));
+        store.journal().interviews().record(TWO_SUM, InterviewLog.Help.HINT, 0, NOON.plusSeconds(60));
         assertThat(history.now().unsolved()).isEqualTo(Map.of(ExerciseId.problem(TWO_SUM), 1));
         submitted(Judgements.accepted(), NOON.plusSeconds(600));
 
@@ -190,7 +180,11 @@ class PracticeHistoryTest {
         assertThat(solved().memory().interval()).isGreaterThanOrEqualTo(Duration.ofDays(1));
 
         review(Rating.GOOD, NOON);
-        assertThat(history.now().of(ExerciseId.card(CARD)).orElseThrow().memory().interval())
+        assertThat(history.now()
+                        .of(ExerciseId.card(CARD))
+                        .orElseThrow()
+                        .memory()
+                        .interval())
                 .isEqualTo(Duration.ofMinutes(10));
     }
 
@@ -222,18 +216,13 @@ class PracticeHistoryTest {
                         new Scope.All(),
                         NOON);
         submitted(Judgements.wrong(), NOON.plusSeconds(5));
-        assertThat(history.now().verdicts())
-                .isEqualTo(Map.of("WA", Map.of(ExerciseId.problem(TWO_SUM), 1)));
+        assertThat(history.now().verdicts()).isEqualTo(Map.of("WA", Map.of(ExerciseId.problem(TWO_SUM), 1)));
 
         store.submissions().judged(waiting, Judgements.accepted(), NOON.plusSeconds(9));
 
         assertThat(history.now().verdicts())
-                .isEqualTo(
-                        Map.of(
-                                "AC",
-                                Map.of(ExerciseId.problem(TWO_SUM), 1),
-                                "WA",
-                                Map.of(ExerciseId.problem(TWO_SUM), 1)));
+                .isEqualTo(Map.of(
+                        "AC", Map.of(ExerciseId.problem(TWO_SUM), 1), "WA", Map.of(ExerciseId.problem(TWO_SUM), 1)));
         assertThat(solved().at()).isEqualTo(NOON);
     }
 
@@ -270,15 +259,10 @@ class PracticeHistoryTest {
 
         Known known = remembered.of(question).orElseThrow();
         assertThat(known.memory())
-                .isEqualTo(
-                        expected(
-                                SCHEDULER.withoutSteps(),
-                                List.of(Rating.HARD, Rating.GOOD),
-                                List.of(NOON, later)));
+                .isEqualTo(expected(SCHEDULER.withoutSteps(), List.of(Rating.HARD, Rating.GOOD), List.of(NOON, later)));
         assertThat(known.times()).isEqualTo(2);
         assertThat(remembered.on(LocalDate.of(2026, 11, 24)).minutesInAll()).isEqualTo(65);
-        assertThat(remembered.minutes())
-                .isEqualTo(Map.of(Discipline.DESIGN, 75, Discipline.CODING, 25));
+        assertThat(remembered.minutes()).isEqualTo(Map.of(Discipline.DESIGN, 75, Discipline.CODING, 25));
         var ahead = history.history(LocalDate.of(2026, 11, 24), later);
         assertThat(ahead.past()).containsKeys(question, ExerciseId.own("maze"));
         assertThat(ahead.mastery()).containsKeys("graphs", "infrastructure");
@@ -306,25 +290,18 @@ class PracticeHistoryTest {
         submitted(Judgements.wrong(), NOON.plus(Duration.ofDays(3)));
 
         assertThat(history.history(LocalDate.of(2026, 11, 24), NOON).past())
-                .containsEntry(
-                        ExerciseId.problem(TWO_SUM), new Past(LocalDate.of(2026, 11, 27), 1, true));
+                .containsEntry(ExerciseId.problem(TWO_SUM), new Past(LocalDate.of(2026, 11, 27), 1, true));
     }
 
     @Test
     void theQueueHasWhatIsDueAndAFewNewOnes() {
-        CardQueue first =
-                CardQueue.of(history.now(), ALL.decks(), history.exercises(), NOON, ZoneOffset.UTC);
+        CardQueue first = CardQueue.of(history.now(), ALL.decks(), history.exercises(), NOON, ZoneOffset.UTC);
         assertThat(first.due()).isEmpty();
         assertThat(first.fresh()).hasSize(CardQueue.NEW_A_DAY);
 
         review(Rating.AGAIN, NOON);
         CardQueue soon =
-                CardQueue.of(
-                        history.now(),
-                        ALL.decks(),
-                        history.exercises(),
-                        NOON.plusSeconds(90),
-                        ZoneOffset.UTC);
+                CardQueue.of(history.now(), ALL.decks(), history.exercises(), NOON.plusSeconds(90), ZoneOffset.UTC);
 
         assertThat(soon.next()).map(card -> card.id()).contains(CARD);
         assertThat(soon.fresh()).hasSize(CardQueue.NEW_A_DAY - 1);
@@ -334,21 +311,17 @@ class PracticeHistoryTest {
     @Test
     void aCardThatIsGoneKeepsItsReviews() {
         Slug gone = new Slug("a-card-that-was-taken-out");
-        store.journal()
-                .done()
-                .add(Done.rated(ExerciseId.card(gone), Rating.GOOD, Duration.ofMillis(0), NOON));
+        store.journal().done().add(Done.rated(ExerciseId.card(gone), Rating.GOOD, Duration.ofMillis(0), NOON));
 
         assertThat(history.now().isDone(ExerciseId.card(gone))).isTrue();
-        assertThat(
-                        CardQueue.of(
-                                        history.now(),
-                                        ALL.decks(),
-                                        history.exercises(),
-                                        NOON.plus(Duration.ofDays(60)),
-                                        ZoneOffset.UTC)
-                                .due())
+        assertThat(CardQueue.of(
+                                history.now(),
+                                ALL.decks(),
+                                history.exercises(),
+                                NOON.plus(Duration.ofDays(60)),
+                                ZoneOffset.UTC)
+                        .due())
                 .isEmpty();
-        assertThat(history.history(LocalDate.of(2026, 11, 1), NOON).past())
-                .containsKey(ExerciseId.card(gone));
+        assertThat(history.history(LocalDate.of(2026, 11, 1), NOON).past()).containsKey(ExerciseId.card(gone));
     }
 }

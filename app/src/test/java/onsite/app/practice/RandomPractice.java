@@ -103,15 +103,11 @@ final class RandomPractice {
         ExerciseId question = ExerciseId.question(slug);
         DoneLog done = store.journal().done();
         switch (random.nextInt(10)) {
-            case 0, 1 ->
-                    done.add(Done.rated(ExerciseId.card(slug), rating, Duration.ofSeconds(9), now));
+            case 0, 1 -> done.add(Done.rated(ExerciseId.card(slug), rating, Duration.ofSeconds(9), now));
             case 2 -> done.lastCard().ifPresent(last -> done.takeBack(last, now));
             case 3 -> done.add(Done.rated(question, rating, Duration.ofMinutes(25), now));
             case 4 -> done.lastRated(question).ifPresent(last -> done.takeBack(last, now));
-            case 5 ->
-                    store.journal()
-                            .interviews()
-                            .record(slug, InterviewLog.Help.HINT, random.nextInt(5), now);
+            case 5 -> store.journal().interviews().record(slug, InterviewLog.Help.HINT, random.nextInt(5), now);
             case 6 -> {
                 if (!submissions.isEmpty()) {
                     done.correct(any(submissions), rating, now);
@@ -132,8 +128,7 @@ final class RandomPractice {
                         Submission.of(slug, Language.JAVA, "class Solution {}"),
                         random.nextInt(4) == 0 ? new Scope.Samples() : new Scope.All(),
                         now);
-        store.submissions()
-                .judged(id, random.nextBoolean() ? Judgements.accepted() : Judgements.wrong(), now);
+        store.submissions().judged(id, random.nextBoolean() ? Judgements.accepted() : Judgements.wrong(), now);
     }
 
     /// Asks a question in a new round, or grades an earlier one.
@@ -146,17 +141,14 @@ final class RandomPractice {
         }
         SessionId id = SessionId.next(random);
         rounds.add(id);
-        var plan =
-                new RoundPlan(
-                        Optional.empty(),
-                        1,
-                        RoundType.DESIGN,
-                        "Design",
-                        45,
-                        List.of(
-                                new RoundPlan.Item(
-                                        RoundType.DESIGN, ExerciseId.question(question), 45)),
-                        OptionalDouble.empty());
+        var plan = new RoundPlan(
+                Optional.empty(),
+                1,
+                RoundType.DESIGN,
+                "Design",
+                45,
+                List.of(new RoundPlan.Item(RoundType.DESIGN, ExerciseId.question(question), 45)),
+                OptionalDouble.empty());
         store.journal().sessions().append(id, SessionLog.Kind.ROUND, plan.json(), now);
         store.journal().sessions().append(id, SessionLog.Kind.ENDED, body, now.plusSeconds(1_800));
     }
@@ -165,21 +157,14 @@ final class RandomPractice {
         SubmissionId id = SubmissionId.next(now, random);
         String name = "x" + random.nextInt(5);
         switch (random.nextInt(7)) {
-            case 0 ->
-                    store.journal().entries(Kind.TARGET).put(target(1 + random.nextInt(600)), now);
+            case 0 -> store.journal().entries(Kind.TARGET).put(target(1 + random.nextInt(600)), now);
             case 1 ->
-                    store.journal()
-                            .entries(Kind.OWN_EXERCISE)
-                            .put(
-                                    name,
-                                    new OwnExercise(name, name, "", "", Difficulty.EASY, 25, now),
-                                    now);
+                store.journal()
+                        .entries(Kind.OWN_EXERCISE)
+                        .put(name, new OwnExercise(name, name, "", "", Difficulty.EASY, 25, now), now);
             case 2 -> store.journal().entries(Kind.OWN_EXERCISE).remove(name, now);
             case 3 -> store.journal().entries(Kind.WIN).put(id.text(), new Text(name), now);
-            case 4 ->
-                    store.journal()
-                            .applications()
-                            .add(id, Application.to(name, ""), Optional.empty(), now);
+            case 4 -> store.journal().applications().add(id, Application.to(name, ""), Optional.empty(), now);
             default -> type(name);
         }
     }

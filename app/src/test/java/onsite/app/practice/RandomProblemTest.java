@@ -26,12 +26,9 @@ class RandomProblemTest {
             TestContent.all().interview().companies().values();
 
     private static List<ProblemList.Row> rows(Map<String, String> asked, String... solved) {
-        List<Standing> standings =
-                List.of(solved).stream()
-                        .map(slug ->
-                                new Standing(
-                                        ExerciseId.of(slug), Language.JAVA, 1, true, Instant.EPOCH))
-                        .toList();
+        List<Standing> standings = List.of(solved).stream()
+                .map(slug -> new Standing(ExerciseId.of(slug), Language.JAVA, 1, true, Instant.EPOCH))
+                .toList();
         ProblemQuery query = ProblemQuery.parse(name -> Optional.ofNullable(asked.get(name)));
         return ProblemList.of(
                         query,
@@ -58,10 +55,7 @@ class RandomProblemTest {
         Map<String, String> asked = Map.of("q", "interval");
         List<ProblemList.Row> rows = rows(asked, "merge-intervals");
         assertThat(rows).extracting(ProblemList.Row::slug).contains("merge-intervals");
-        assertThat(drawn(rows))
-                .isNotEmpty()
-                .doesNotContain("merge-intervals")
-                .hasSize(rows.size() - 1);
+        assertThat(drawn(rows)).isNotEmpty().doesNotContain("merge-intervals").hasSize(rows.size() - 1);
     }
 
     @Test

@@ -40,7 +40,9 @@ class StageTest {
     private static final ExerciseId LOT = new ExerciseId(Exercises.OBJECT, new Slug("parking-lot"));
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final Random random = new Random(7);
     private Store store;
     private PracticeHistory history;
@@ -48,14 +50,13 @@ class StageTest {
     @BeforeEach
     void open() {
         store = Store.open(directory.resolve("onsite.db"));
-        history =
-                new PracticeHistory(
-                        store.journal(),
-                        new PastRounds(store.journal().sessions()),
-                        Feature.exercises(Features.ALL, ALL, store.journal()),
-                        new Scheduler(Schedule.DEFAULT),
-                        ZoneOffset.UTC,
-                        () -> Instant.parse("2100-01-01T00:00:00Z"));
+        history = new PracticeHistory(
+                store.journal(),
+                new PastRounds(store.journal().sessions()),
+                Feature.exercises(Features.ALL, ALL, store.journal()),
+                new Scheduler(Schedule.DEFAULT),
+                ZoneOffset.UTC,
+                () -> Instant.parse("2100-01-01T00:00:00Z"));
     }
 
     @AfterEach
@@ -117,7 +118,6 @@ class StageTest {
 
         assertThat(history.now().exercises()).containsOnlyKeys(LOT);
         assertThat(known.rating()).isEqualTo(Rating.HARD);
-        assertThat(known.last().reason())
-                .isEqualTo("Hard: you needed 3 submissions for one stage.");
+        assertThat(known.last().reason()).isEqualTo("Hard: you needed 3 submissions for one stage.");
     }
 }

@@ -38,9 +38,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StudyDaysTest {
     private static final Content ALL = TestContent.all();
-    private static final ExerciseId CARD = ExerciseId.card(ALL.decks().cards().getFirst().id());
+    private static final ExerciseId CARD =
+            ExerciseId.card(ALL.decks().cards().getFirst().id());
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Store store;
     private PracticeHistory history;
     private Instant now = Instant.EPOCH;

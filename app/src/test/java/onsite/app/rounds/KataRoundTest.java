@@ -39,7 +39,8 @@ class KataRoundTest {
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
     private static final ExerciseId KATA = ExerciseId.of("kata:bounded-queue");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private static Instant after(int minutes) {
         return NOON.plus(Duration.ofMinutes(minutes));
@@ -47,8 +48,7 @@ class KataRoundTest {
 
     @ParameterizedTest
     @CsvSource({"20, 0, YES", "70, 0, NO", "70, 30, YES"})
-    void timeCountsUntilTheFirstAcceptedSubmissionWithoutPauses(
-            int accepted, int pause, Grade vote) {
+    void timeCountsUntilTheFirstAcceptedSubmissionWithoutPauses(int accepted, int pause, Grade vote) {
         assertThat(vote(accepted, pause, _ -> Judgements.accepted())).contains(vote);
     }
 
@@ -65,15 +65,14 @@ class KataRoundTest {
             SessionId round = SessionId.next(random);
             var body = JsonNodeFactory.instance.objectNode();
             log.append(
-                    round, Kind.ROUND, RoundPlan.single(RoundType.CODING, KATA, 40).json(), NOON);
+                    round,
+                    Kind.ROUND,
+                    RoundPlan.single(RoundType.CODING, KATA, 40).json(),
+                    NOON);
             log.append(round, Kind.PAUSED, body, after(5));
             log.append(round, Kind.RESUMED, body, after(5 + pause));
-            var code =
-                    new Submission(
-                            KATA,
-                            Language.JAVA,
-                            new TreeMap<>(Map.of("Queue.java", "class Queue {}")),
-                            Optional.empty());
+            var code = new Submission(
+                    KATA, Language.JAVA, new TreeMap<>(Map.of("Queue.java", "class Queue {}")), Optional.empty());
             for (Instant at : List.of(after(accepted), after(170))) {
                 SubmissionId id = SubmissionId.next(at, random);
                 store.submissions().accept(Person.LOCAL, id, code, new Scope.All(), at);
@@ -81,12 +80,8 @@ class KataRoundTest {
             }
             log.append(round, Kind.ENDED, body, after(180));
 
-            var scores =
-                    new RoundScores(
-                            store.journal(),
-                            TestContent.all().catalog(),
-                            List::of,
-                            Clock.fixed(after(200), ZoneOffset.UTC));
+            var scores = new RoundScores(
+                    store.journal(), TestContent.all().catalog(), List::of, Clock.fixed(after(200), ZoneOffset.UTC));
 
             return scores.vote(RoundState.of(log.of(round)).orElseThrow());
         }

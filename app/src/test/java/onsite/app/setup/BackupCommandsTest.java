@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupCommandsTest {
     private static final Instant NOON = Instant.parse("2026-03-02T12:00:00Z");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Path database() {
         return folder.resolve(".onsite/onsite.db");
@@ -111,7 +112,8 @@ class BackupCommandsTest {
     @Test
     void badInputGetsOneSentence() throws IOException {
         open("a").close();
-        String notes = Files.writeString(folder.resolve("notes"), "notes".repeat(999)).toString();
+        String notes =
+                Files.writeString(folder.resolve("notes"), "notes".repeat(999)).toString();
 
         Ran.assertRefused(run("restore"), "There is no backup in");
         Ran.assertRefused(run("restore", "nothing.db"), "There is no file nothing.db");

@@ -17,49 +17,41 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ImportCommandTest {
-    private static final String REVIEW =
-            """
+    private static final String REVIEW = """
             {"card": "%s", "rating": 3, "typed": false, "millis": 0, "at": "2026-11-24T11:00:00Z"}\
             """;
-    private static final String SUBMISSION =
-            """
+    private static final String SUBMISSION = """
             {"id": "01kbn2c0e0000000000000000a", "problem": "two-sum", "language": "go",
              "at": "2026-11-24T11:00:00Z", "scope": "all", "files": {"solution.go": "package x"}}\
             """;
-    private static final String DRAFT =
-            """
+    private static final String DRAFT = """
             {"problem": "two-sum", "language": "go", "at": "2026-11-24T11:00:00Z", "source": "x"}\
             """;
-    private static final String UNDONE =
-            """
+    private static final String UNDONE = """
             {"card": "a-card", "reviewedAt": "2026-11-24T11:00:00Z", "at": "2026-11-24T11:00:01Z"}\
             """;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
-    private String imported(String submissions, String drafts, String reviews, String undone)
-            throws Exception {
+    private String imported(String submissions, String drafts, String reviews, String undone) throws Exception {
         Path file = directory.resolve("mine.json");
-        Files.writeString(
-                file,
-                """
+        Files.writeString(file, """
                 {"format": "onsite-export", "version": 1, "interview": [],
                  "submissions": [%s], "drafts": [%s], "reviews": [%s], "reviewsUndone": [%s]}
-                """
-                        .formatted(submissions, drafts, reviews, undone));
+                """.formatted(submissions, drafts, reviews, undone));
         return run(directory, "import", file.toString());
     }
 
     private String run(Path home, String... arguments) throws Exception {
-        Ran ran =
-                Ran.of(
-                        Map.of("ONSITE_HOME", home.toString()),
-                        directory,
-                        directory,
-                        Optional.empty(),
-                        Clock.systemUTC(),
-                        port -> 0,
-                        arguments);
+        Ran ran = Ran.of(
+                Map.of("ONSITE_HOME", home.toString()),
+                directory,
+                directory,
+                Optional.empty(),
+                Clock.systemUTC(),
+                port -> 0,
+                arguments);
         assertThat(ran.exit()).as(ran.err()).isZero();
         return ran.out().strip();
     }
@@ -70,10 +62,7 @@ class ImportCommandTest {
         try (Store store = Store.open(old.resolve("onsite.db"))) {
             store.journal()
                     .entries(Kind.STORY)
-                    .put(
-                            "prices",
-                            new Story("Prices", Map.of(), "", new TreeSet<>()),
-                            Instant.EPOCH);
+                    .put("prices", new Story("Prices", Map.of(), "", new TreeSet<>()), Instant.EPOCH);
         }
         String file = directory.resolve("stories.json").toString();
         run(old, "export", file);
@@ -92,7 +81,6 @@ class ImportCommandTest {
         String all = both + "," + REVIEW.formatted("c-card") + "," + REVIEW.formatted("d-card");
         assertThat(imported(SUBMISSION, DRAFT.replace("go", "java"), all, UNDONE))
                 .isEqualTo("Added 1 submission, 2 card reviews and 1 draft.");
-        assertThat(imported(SUBMISSION, DRAFT, all, UNDONE))
-                .isEqualTo("Everything in this export is already here.");
+        assertThat(imported(SUBMISSION, DRAFT, all, UNDONE)).isEqualTo("Everything in this export is already here.");
     }
 }

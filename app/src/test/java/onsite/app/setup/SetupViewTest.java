@@ -13,24 +13,13 @@ import org.junit.jupiter.api.Test;
 class SetupViewTest {
     private static SetupView with(Toolchain tool) {
         return new SetupView(
-                new Environment("bubblewrap", true, List.of(tool), List.of()),
-                1,
-                List.of(),
-                Path.of("home"));
+                new Environment("bubblewrap", true, List.of(tool), List.of()), 1, List.of(), Path.of("home"));
     }
 
     @Test
     void theHeadlineNamesTheMostSeriousProblem() {
-        var found =
-                new Toolchain(
-                        Language.GO,
-                        Optional.of("1.26"),
-                        Optional.of(Path.of("go")),
-                        "",
-                        List.of());
-        var missing =
-                new Toolchain(
-                        Language.GO, Optional.empty(), Optional.empty(), "Install Go.", List.of());
+        var found = new Toolchain(Language.GO, Optional.of("1.26"), Optional.of(Path.of("go")), "", List.of());
+        var missing = new Toolchain(Language.GO, Optional.empty(), Optional.empty(), "Install Go.", List.of());
 
         assertThat(with(found).headline(true)).isEqualTo("Ready to run your code.");
         assertThat(with(missing).headline(true)).isEqualTo("Onsite can't run Go yet.");

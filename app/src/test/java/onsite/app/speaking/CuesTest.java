@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Test;
 class CuesTest {
     @Test
     void aTechniqueOrAStepIsAnApproach() {
-        assertThat(
-                        """
+        assertThat("""
                         My first ideas, greedy, where I always take a largest coin that fits.
                         I'd keep a set of the numbers I've seen.
                         So first I sort the intervals by their start.
@@ -16,15 +15,12 @@ class CuesTest {
                         What if I use a hash map?
                         I'll use two stacks for that.
                         I'm going to push every opening bracket on a stack.
-                        """
-                                .lines())
-                .allMatch(sentence -> Cues.isApproach(sentence, "Coin Change"));
+                        """.lines()).allMatch(sentence -> Cues.isApproach(sentence, "Coin Change"));
     }
 
     @Test
     void repeatingTheProblemOrAskingIsNoApproach() {
-        assertThat(
-                        """
+        assertThat("""
                         So I get an array of coin values and an amount, and I return the fewest coins.
                         Can I use each coin as often as I like?
                         Is the input sorted?
@@ -35,34 +31,26 @@ class CuesTest {
                         Let me walk through the example one more time.
                         I sort of see where this is going.
                         I don't remember how dynamic programming works.
-                        """
-                                .lines())
-                .noneMatch(sentence -> Cues.isApproach(sentence, "Sliding Window Maximum"));
+                        """.lines()).noneMatch(sentence -> Cues.isApproach(sentence, "Sliding Window Maximum"));
     }
 
     @Test
     void aComplexityCountsHoweverItIsSpelled() {
-        assertThat(
-                        """
+        assertThat("""
                         That's O(n) time.
                         It takes oh of n log n.
                         The time complexity is though of amount times coins.
                         That would be n squared.
                         So it's linear.
                         And constant extra space.
-                        """
-                                .lines())
-                .allMatch(Cues::isComplexity);
-        assertThat(
-                        """
+                        """.lines()).allMatch(Cues::isComplexity);
+        assertThat("""
                         I'll get to the complexity later.
                         What time complexity do you expect?
                         I'm not sure if it's linear.
                         The complexity is pretty good.
                         I'll define a constant for that.
                         Two of them are the same.
-                        """
-                                .lines())
-                .noneMatch(Cues::isComplexity);
+                        """.lines()).noneMatch(Cues::isComplexity);
     }
 }

@@ -26,15 +26,14 @@ class HeardTest {
     private static final Instant START = Instant.parse("2026-12-01T10:00:00Z");
     private static final List<Span> ALL = List.of(span(0, 300));
     private static final String APPROACH = "I'd use a hash map.";
-    private static final Story STORY =
-            new Story(
-                    "Stale prices",
-                    Map.of(
-                            Part.SITUATION, "Carts showed yesterday's prices.",
-                            Part.ACTION, "We gave every price a version.",
-                            Part.RESULT, "Complaints fell from 40 a day to zero."),
-                    "",
-                    new TreeSet<>());
+    private static final Story STORY = new Story(
+            "Stale prices",
+            Map.of(
+                    Part.SITUATION, "Carts showed yesterday's prices.",
+                    Part.ACTION, "We gave every price a version.",
+                    Part.RESULT, "Complaints fell from 40 a day to zero."),
+            "",
+            new TreeSet<>());
 
     private static Span span(long from, long to) {
         return new Span(1000 * from, 1000 * to);
@@ -45,12 +44,7 @@ class HeardTest {
     }
 
     private static Occasion occasion(Occasion.Type type, Event... events) {
-        var part =
-                new Occasion.Part(
-                        type,
-                        "Two Sum",
-                        ALL,
-                        Optional.of(STORY).filter(_ -> type == Occasion.Type.STORY));
+        var part = new Occasion.Part(type, "Two Sum", ALL, Optional.of(STORY).filter(_ -> type == Occasion.Type.STORY));
         return new Occasion(
                 "",
                 "",
@@ -61,19 +55,11 @@ class HeardTest {
     }
 
     /// The first line of code comes at 100.
-    private static Heard heard(
-            Occasion occasion, List<Span> recorded, List<Span> typed, Said... said) {
+    private static Heard heard(Occasion occasion, List<Span> recorded, List<Span> typed, Said... said) {
         var speech = new Speech(Stream.of(said).map(Said::time).toList(), List.of(said));
         return Heard.of(
                 occasion,
-                List.of(
-                        new Transcript(
-                                START,
-                                Transcript.State.DONE,
-                                recorded,
-                                speech,
-                                typed,
-                                List.of(100_000L))));
+                List.of(new Transcript(START, Transcript.State.DONE, recorded, speech, typed, List.of(100_000L))));
     }
 
     private static List<String> findings(Heard heard) {
@@ -84,37 +70,24 @@ class HeardTest {
 
     @Test
     void anApproachComesBeforeTheCodeOrAfterIt() {
-        assertThat(
-                        findings(
-                                heard(
-                                        occasion(Occasion.Type.CODING),
-                                        ALL,
-                                        ALL,
-                                        said(40, APPROACH),
-                                        said(230, "It's linear."))))
+        assertThat(findings(
+                        heard(occasion(Occasion.Type.CODING), ALL, ALL, said(40, APPROACH), said(230, "It's linear."))))
                 .contains(
                         "You described an approach before you coded: in time",
                         "Your code came before its complexity: 2 min late");
         assertThat(findings(heard(occasion(Occasion.Type.CODING), ALL, ALL, said(150, APPROACH))))
-                .contains(
-                        "Your code came before your approach: 50 s late",
-                        "Onsite heard no complexity: missing");
+                .contains("Your code came before your approach: 50 s late", "Onsite heard no complexity: missing");
         assertThat(findings(heard(occasion(Occasion.Type.CODING), ALL, ALL, said(102, APPROACH))))
                 .contains("You described an approach: said");
     }
 
     @Test
     void nobodyIsBlamedForWhatWasNotRecorded() {
-        Heard late =
-                heard(
-                        occasion(Occasion.Type.CODING),
-                        List.of(span(95, 170)),
-                        List.of(span(100, 140)),
-                        said(150, APPROACH));
+        Heard late = heard(
+                occasion(Occasion.Type.CODING), List.of(span(95, 170)), List.of(span(100, 140)), said(150, APPROACH));
 
         assertThat(findings(late))
-                .containsExactly(
-                        "You described an approach: said", "Onsite heard no complexity: unknown");
+                .containsExactly("You described an approach: said", "Onsite heard no complexity: unknown");
         assertThat(HeardView.Report.of(late, Optional.empty()).lines())
                 .extracting(HeardView.Line::text)
                 .contains("95 seconds weren't recorded.");
@@ -122,86 +95,61 @@ class HeardTest {
 
     @Test
     void aMutedMicrophoneIsNoSilence() {
-        assertThat(findings(heard(occasion(Occasion.Type.CODING), ALL, List.of()))).isEmpty();
+        assertThat(findings(heard(occasion(Occasion.Type.CODING), ALL, List.of())))
+                .isEmpty();
     }
 
     @Test
     void aSilenceSaysWhatHadJustHappened() {
-        var failed =
-                new Event(
-                        128_000,
-                        "You ran your tests: wrong answer.",
-                        "A test run had just failed.");
-        Heard heard =
-                heard(
-                        occasion(Occasion.Type.WORK, failed),
-                        ALL,
-                        List.of(span(100, 125), span(215, 300)),
-                        said(80, APPROACH),
-                        said(120, "Hm."),
-                        said(210, "I see."));
+        var failed = new Event(128_000, "You ran your tests: wrong answer.", "A test run had just failed.");
+        Heard heard = heard(
+                occasion(Occasion.Type.WORK, failed),
+                ALL,
+                List.of(span(100, 125), span(215, 300)),
+                said(80, APPROACH),
+                said(120, "Hm."),
+                said(210, "I see."));
 
         // The first 80 seconds went to reading.
-        assertThat(heard.findings(Optional.empty()))
-                .singleElement()
-                .satisfies(finding -> {
-                    assertThat(finding.time()).isEqualTo("2:10");
-                    assertThat(finding.detail())
-                            .startsWith(
-                                    "For 80 seconds, you neither spoke nor typed. A test run had just failed.");
-                    assertThat(finding.tone()).isEqualTo(Tone.BAD);
-                });
+        assertThat(heard.findings(Optional.empty())).singleElement().satisfies(finding -> {
+            assertThat(finding.time()).isEqualTo("2:10");
+            assertThat(finding.detail())
+                    .startsWith("For 80 seconds, you neither spoke nor typed. A test run had just failed.");
+            assertThat(finding.tone()).isEqualTo(Tone.BAD);
+        });
     }
 
     @Test
     void typingIsNoSilenceButMinutesOfItAreNoticed() {
-        assertThat(
-                        findings(
-                                heard(
-                                        occasion(Occasion.Type.WORK),
-                                        ALL,
-                                        List.of(span(20, 300)),
-                                        said(5, "Okay."))))
+        assertThat(findings(heard(occasion(Occasion.Type.WORK), ALL, List.of(span(20, 300)), said(5, "Okay."))))
                 .containsExactly("You worked for 4 minutes without a word: 4 min");
-        assertThat(
-                        findings(
-                                heard(
-                                        occasion(Occasion.Type.ELSEWHERE),
-                                        ALL,
-                                        List.of(),
-                                        said(5, "Okay."))))
+        assertThat(findings(heard(occasion(Occasion.Type.ELSEWHERE), ALL, List.of(), said(5, "Okay."))))
                 .containsExactly("You went 4 minutes without a word: 4 min");
     }
 
     @Test
     void aPauseIsNotOnTheClock() {
-        var paused =
-                new Occasion(
-                        "",
-                        "",
-                        false,
-                        List.of(
-                                new Leg(START, span(0, 20)),
-                                new Leg(START.plusSeconds(200), span(20, 60))),
-                        List.of(),
-                        List.of());
+        var paused = new Occasion(
+                "",
+                "",
+                false,
+                List.of(new Leg(START, span(0, 20)), new Leg(START.plusSeconds(200), span(20, 60))),
+                List.of(),
+                List.of());
 
-        assertThat(
-                        heard(paused, ALL, List.of(), said(50, "On the phone."), said(210, "Back."))
-                                .sentences())
+        assertThat(heard(paused, ALL, List.of(), said(50, "On the phone."), said(210, "Back."))
+                        .sentences())
                 .containsExactly(said(30, "Back."));
     }
 
     @Test
     void aDesignNeedsATradeOff() {
-        assertThat(
-                        findings(
-                                heard(
-                                        occasion(Occasion.Type.DESIGN),
-                                        ALL,
-                                        ALL,
-                                        said(5, "How many users are there?"),
-                                        said(90, "If the cache dies, we're slow."))))
+        assertThat(findings(heard(
+                        occasion(Occasion.Type.DESIGN),
+                        ALL,
+                        ALL,
+                        said(5, "How many users are there?"),
+                        said(90, "If the cache dies, we're slow."))))
                 .contains(
                         "You asked a question out loud: said",
                         "You talked about a failure: said",
@@ -222,22 +170,19 @@ class HeardTest {
     void aStoryNeedsItsResult() {
         assertThat(findings(told("We tested it in one store.")))
                 .contains("Your story was short: 0:30", "Onsite heard no result: missing");
-        assertThat(findings(told("The complaints fell to zero.")))
-                .contains("You got to the result: said");
-        assertThat(findings(told("In the end, my manager thanked me.")))
-                .contains("This sounds like your result: said");
+        assertThat(findings(told("The complaints fell to zero."))).contains("You got to the result: said");
+        assertThat(findings(told("In the end, my manager thanked me."))).contains("This sounds like your result: said");
     }
 
     @Test
     void backgroundThatSharesWordsWithTheResultIsNoResult() {
-        Heard heard =
-                heard(
-                        occasion(Occasion.Type.STORY),
-                        ALL,
-                        List.of(),
-                        said(0, "Our team handled complaints, which never fell to zero."),
-                        said(10, "I gave every price a version."),
-                        said(20, "We tested it in one store."));
+        Heard heard = heard(
+                occasion(Occasion.Type.STORY),
+                ALL,
+                List.of(),
+                said(0, "Our team handled complaints, which never fell to zero."),
+                said(10, "I gave every price a version."),
+                said(20, "We tested it in one store."));
         assertThat(findings(heard)).contains("Onsite heard no result: missing");
     }
 

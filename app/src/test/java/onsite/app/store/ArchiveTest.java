@@ -48,8 +48,12 @@ class ArchiveTest {
     private static final Editor JAVA = new Editor.OfProblem(TWO_SUM, Language.JAVA);
     private static final int MORE_THAN_A_PAGE = 130;
 
-    @TempDir private static Path prepared;
-    @TempDir private Path directory;
+    @TempDir
+    private static Path prepared;
+
+    @TempDir
+    private Path directory;
+
     private Store full;
     private Store empty;
 
@@ -76,8 +80,7 @@ class ArchiveTest {
             SubmissionId id = SubmissionId.next(NOON, random);
             Scope scope = i % 2 == 0 ? new Scope.All() : new Scope.Custom(List.of("[[1],1]"));
             String source = "print('ü " + i + "')";
-            Optional<Growth> stated =
-                    i % 4 == 0 ? Optional.of(Growth.LINEARITHMIC) : Optional.empty();
+            Optional<Growth> stated = i % 4 == 0 ? Optional.of(Growth.LINEARITHMIC) : Optional.empty();
             Submission submission =
                     Submission.of(TWO_SUM, Language.PYTHON, source).withStatedTime(stated);
             full.submissions().accept(Person.LOCAL, id, submission, scope, NOON);
@@ -129,9 +132,7 @@ class ArchiveTest {
 
     private static Map<String, Integer> imported(Store store, String text) throws IOException {
         return new Archive(store, store.journal(), EventCheck::complaint)
-                .read(
-                        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                        "backup.json")
+                .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }
 
@@ -149,9 +150,8 @@ class ArchiveTest {
         String export = exported(full);
 
         assertThat(imported(empty, export))
-                .hasToString(
-                        "{submissions=130, judgements=86, drafts=1, help=1, card=2, removed=4,"
-                                + " correction=1, rated=1, win=1, application=3}");
+                .hasToString("{submissions=130, judgements=86, drafts=1, help=1, card=2, removed=4,"
+                        + " correction=1, rated=1, win=1, application=3}");
         assertThat(imported(empty, export)).isEqualTo(Map.of());
     }
 
@@ -166,11 +166,7 @@ class ArchiveTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     "onsite-export"       | "something-else"          | isn't an Onsite export
                     "language" : "java"   | "language" : "cobol"      | drafts[1]: 'language' must be one of java, python, go, not "cobol"
                     "kind":"editorial"    | "kind":"bribed"           | entries[0] of kind 'help': 'kind' must be one of asked, hint, editorial, not "bribed"
@@ -212,10 +208,8 @@ class ArchiveTest {
         "-1, no Onsite exports version -1",
         "'\"latest\"', no Onsite exports version 0",
     })
-    void aVersionThatThisOnsiteDoesNotKnowIsRefused(String version, String sentence)
-            throws Exception {
-        String other =
-                exported(full).replaceFirst("\"version\" : \\d+", "\"version\" : " + version);
+    void aVersionThatThisOnsiteDoesNotKnowIsRefused(String version, String sentence) throws Exception {
+        String other = exported(full).replaceFirst("\"version\" : \\d+", "\"version\" : " + version);
 
         assertThatThrownBy(() -> imported(empty, other))
                 .isInstanceOf(StoreException.class)
@@ -223,8 +217,7 @@ class ArchiveTest {
     }
 
     /// As the first versions of Onsite exported it.
-    private static final String FIRST_FORMAT =
-            """
+    private static final String FIRST_FORMAT = """
             {"format": "onsite-export", "version": 1, "at": "2026-11-24T12:00:00Z",
              "submissions": [{
                "id": "01kbn2c0e0000000000000000a", "problem": "two-sum", "language": "go",
@@ -252,11 +245,7 @@ class ArchiveTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     "drafts"             | "draughts"         | its list 'drafts' is missing
                     "2026-11-24T11       | "some day          | submissions[0]: 'at' must be a whole number, not "some day
                     "2026-11-24T11       | "-292275054-01-01T11 | entries[0] of kind 'done': a time must be between 1970 and 2199, not -292275
@@ -284,9 +273,7 @@ class ArchiveTest {
     void anImportRefusesADraftThatNoPageSaves(int length) throws Exception {
         String export = exported(full);
 
-        assertThatThrownBy(() ->
-                        imported(
-                                empty, export.replace("\"class\"", '"' + "x".repeat(length) + '"')))
+        assertThatThrownBy(() -> imported(empty, export.replace("\"class\"", '"' + "x".repeat(length) + '"')))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("Nothing was imported")
                 .message()
@@ -302,13 +289,8 @@ class ArchiveTest {
     void aRefusalQuotesNothingThatNobodyCanRead(String replaced) throws Exception {
         String odd = "\\u001b[2J\\u202e\\u200f" + "x".repeat(10_000);
 
-        assertThatThrownBy(() ->
-                        imported(
-                                empty,
-                                exported(full)
-                                        .replace(
-                                                replaced,
-                                                replaced.startsWith("\"") ? '"' + odd + '"' : odd)))
+        assertThatThrownBy(() -> imported(
+                        empty, exported(full).replace(replaced, replaced.startsWith("\"") ? '"' + odd + '"' : odd)))
                 .isInstanceOf(StoreException.class)
                 .message()
                 .hasSizeLessThan(300)
@@ -320,28 +302,21 @@ class ArchiveTest {
         SessionId session = SessionId.next(new Random(3));
         full.journal()
                 .sessions()
-                .append(session, SessionLog.Kind.ROUND, RoundPlan.single(TWO_SUM, 45).json(), NOON);
+                .append(
+                        session,
+                        SessionLog.Kind.ROUND,
+                        RoundPlan.single(TWO_SUM, 45).json(),
+                        NOON);
         String export = exported(full);
         var editor = new Editor.OfProblem(TWO_SUM, Language.GO);
         try (Store other = Store.open(directory.resolve("empty.db"), Duration.ZERO)) {
-            new Archive(
-                            empty,
-                            empty.journal(),
-                            event -> {
-                                other.journal()
-                                        .drafts()
-                                        .save(
-                                                editor,
-                                                Draft.Text.of("meanwhile"),
-                                                Draft.Origin.UNKNOWN,
-                                                0,
-                                                List.of(),
-                                                NOON);
-                                return Optional.empty();
-                            })
-                    .read(
-                            new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8)),
-                            "backup.json");
+            new Archive(empty, empty.journal(), event -> {
+                        other.journal()
+                                .drafts()
+                                .save(editor, Draft.Text.of("meanwhile"), Draft.Origin.UNKNOWN, 0, List.of(), NOON);
+                        return Optional.empty();
+                    })
+                    .read(new ByteArrayInputStream(export.getBytes(StandardCharsets.UTF_8)), "backup.json");
         }
         assertThat(empty.journal().drafts().find(editor)).isPresent();
         assertThat(empty.journal().sessions().of(session)).hasSize(1);
@@ -374,16 +349,15 @@ class ArchiveTest {
     @Test
     void anExportShowsOneMoment() throws Exception {
         SubmissionId late = SubmissionId.next(NOON, new Random(9));
-        var export =
-                new ByteArrayOutputStream() {
-                    @Override
-                    public synchronized void write(byte[] bytes, int offset, int length) {
-                        if (count == 0) { // while the entries are being read
-                            CompletableFuture.runAsync(() -> submitAndRate(late)).join();
-                        }
-                        super.write(bytes, offset, length);
-                    }
-                };
+        var export = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                if (count == 0) { // while the entries are being read
+                    CompletableFuture.runAsync(() -> submitAndRate(late)).join();
+                }
+                super.write(bytes, offset, length);
+            }
+        };
         new Archive(full, full.journal(), EventCheck::complaint).write(export, NOON);
 
         String text = export.toString(StandardCharsets.UTF_8);

@@ -62,7 +62,9 @@ class ChangeTest {
 
                 assertThat(stored).as("seed %d", seed).matches("[ -~]*");
                 assertThat(change.before()).as("seed %d", seed).isEqualTo(text.length());
-                assertThat(change.after()).as("seed %d", seed).isEqualTo(made.result().length());
+                assertThat(change.after())
+                        .as("seed %d", seed)
+                        .isEqualTo(made.result().length());
                 assertThat(change.apply(text)).as("seed %d", seed).isEqualTo(made.result());
                 text = made.result();
             }
@@ -98,7 +100,8 @@ class ChangeTest {
                 yield list;
             }
             case 2 -> JSON.numberNode(random.nextBoolean() ? Integer.MAX_VALUE : -1);
-            case 3 -> random.nextBoolean() ? JSON.numberNode(1.5) : JSON.objectNode().put("0", 1);
+            case 3 ->
+                random.nextBoolean() ? JSON.numberNode(1.5) : JSON.objectNode().put("0", 1);
             case 4, 5 -> JSON.textNode(List.of("", "ab", "3", "a\rb").get(random.nextInt(4)));
             default -> JSON.numberNode(random.nextInt(5));
         };

@@ -11,7 +11,8 @@ class ClaimsTest {
     private static final SubmissionId ID = new SubmissionId("1".repeat(26));
     private static final SubmissionId OTHER = new SubmissionId("2".repeat(26));
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /// Claims a submission until somebody ends it.
     static final class Server {
@@ -26,15 +27,14 @@ class ClaimsTest {
     @Test
     void aClaimLastsUntilItsProcessIsKilled() throws Exception {
         Path file = directory.resolve("judging.lock");
-        Process server =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Server.class.getName(),
-                                file.toString())
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        Process server = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Server.class.getName(),
+                        file.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try (var claims = Claims.open(file);
                 var out = server.inputReader()) {
             assertThat(out.readLine()).isEqualTo("true");

@@ -26,8 +26,12 @@ import org.sqlite.SQLiteDataSource;
 
 /// What people do to a data folder while Onsite has it open, or between versions.
 class DataFileTest {
-    @TempDir private static Path prepared;
-    @TempDir private Path folder;
+    @TempDir
+    private static Path prepared;
+
+    @TempDir
+    private Path folder;
+
     private Path file;
     private Store store;
 
@@ -53,7 +57,9 @@ class DataFileTest {
     }
 
     private static List<String> wins(Store store) {
-        return store.journal().entries(Kind.WIN).current().stream().map(Entry::id).toList();
+        return store.journal().entries(Kind.WIN).current().stream()
+                .map(Entry::id)
+                .toList();
     }
 
     private void assertRefused(String words) {
@@ -85,11 +91,10 @@ class DataFileTest {
 
     @Test
     void aFileThatIsDeletedDuringACommitIsNotAcknowledged() {
-        assertThatThrownBy(() ->
-                        store.together(() -> {
-                            win(store, "second");
-                            assertThat(file.toFile().delete()).isTrue();
-                        }))
+        assertThatThrownBy(() -> store.together(() -> {
+                    win(store, "second");
+                    assertThat(file.toFile().delete()).isTrue();
+                }))
                 .isInstanceOf(StoreUnusable.class);
     }
 
@@ -102,8 +107,7 @@ class DataFileTest {
 
     @ParameterizedTest
     @CsvSource({"true, 0", "true, 3", "false, 0", "false, 3"})
-    void anEarlierOrLaterCopyInItsPlaceIsNoticedAndLeftAsItIs(boolean moved, int more)
-            throws IOException {
+    void anEarlierOrLaterCopyInItsPlaceIsNoticedAndLeftAsItIs(boolean moved, int more) throws IOException {
         Path other = Files.copy(prepared.resolve("empty.db"), folder.resolve("other.db"));
         try (Store elsewhere = Store.open(other)) {
             IntStream.range(0, more).forEach(i -> win(elsewhere, "other" + i));
@@ -151,14 +155,12 @@ class DataFileTest {
                 "kind = 'habit' | unknown kind \"habit\"",
                 "body = json_set(body, '$.mood', 3) | unknown field \"mood\""
             })
-    void entriesThatThisVersionDoesNotKnowAreRefused(String change, String words)
-            throws IOException {
+    void entriesThatThisVersionDoesNotKnowAreRefused(String change, String words) throws IOException {
         store.close();
         sql("update entries set " + change);
         byte[] before = Files.readAllBytes(file);
 
-        assertThatThrownBy(() -> Store.open(file))
-                .hasMessageContainingAll("comes from a newer version", words);
+        assertThatThrownBy(() -> Store.open(file)).hasMessageContainingAll("comes from a newer version", words);
         assertThat(file).hasBinaryContent(before);
     }
 

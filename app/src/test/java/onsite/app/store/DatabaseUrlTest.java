@@ -51,9 +51,8 @@ class DatabaseUrlTest {
         for (int i = 0; i < 500; i++) {
             var password = new StringBuilder();
             random.ints(1 + random.nextInt(12), ' ', 256).forEach(password::appendCodePoint);
-            String escaped =
-                    URLEncoder.encode(password.toString(), StandardCharsets.UTF_8)
-                            .replace("+", "%20");
+            String escaped = URLEncoder.encode(password.toString(), StandardCharsets.UTF_8)
+                    .replace("+", "%20");
             DatabaseUrl url = DatabaseUrl.parse("postgresql://ada:" + escaped + "@[::1]/course");
 
             assertThat(url.properties()).containsEntry("password", password.toString());

@@ -31,7 +31,9 @@ class DraftsTest {
     private static final Duration TEN_YEARS = Duration.ofDays(3650);
     private static final Editor EDITOR = new Editor.OfProblem(new Slug("two-sum"), Language.PYTHON);
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private Store store;
 
     @BeforeEach
@@ -45,9 +47,7 @@ class DraftsTest {
     }
 
     private Saved type(String source, String writer, long edit, long base, Instant at) {
-        return store.journal()
-                .drafts()
-                .save(EDITOR, Text.of(source), new Origin(writer, edit), base, List.of(), at);
+        return store.journal().drafts().save(EDITOR, Text.of(source), new Origin(writer, edit), base, List.of(), at);
     }
 
     private static String text(Store store) {
@@ -124,7 +124,11 @@ class DraftsTest {
                             EDITOR,
                             Text.of("now " + i),
                             new Origin("a", i + 1),
-                            store.journal().drafts().find(EDITOR).map(Draft::version).orElse(0L),
+                            store.journal()
+                                    .drafts()
+                                    .find(EDITOR)
+                                    .map(Draft::version)
+                                    .orElse(0L),
                             List.of(Text.of("submitted " + i), Text.of("submitted again")),
                             NOON);
         }
@@ -144,13 +148,7 @@ class DraftsTest {
             at = at.minusSeconds(60);
             store.journal()
                     .drafts()
-                    .save(
-                            new Editor.OfRound(round, 0, language),
-                            Text.of("x"),
-                            Origin.UNKNOWN,
-                            0,
-                            List.of(),
-                            at);
+                    .save(new Editor.OfRound(round, 0, language), Text.of("x"), Origin.UNKNOWN, 0, List.of(), at);
         }
 
         assertThat(store.journal().drafts().of(round))
@@ -176,13 +174,7 @@ class DraftsTest {
         try (Store other = Store.open(directory.resolve("other.db"))) {
             other.journal()
                     .drafts()
-                    .save(
-                            EDITOR,
-                            Text.of("imported"),
-                            Origin.UNKNOWN,
-                            0,
-                            List.of(),
-                            NOON.plus(TEN_YEARS));
+                    .save(EDITOR, Text.of("imported"), Origin.UNKNOWN, 0, List.of(), NOON.plus(TEN_YEARS));
             type("typed here", "a", 1, 0, NOON);
 
             assertThat(imported(exported(other))).isEqualTo(Map.of("drafts", 1));
@@ -198,9 +190,7 @@ class DraftsTest {
         String before = exported(store);
         try (Store other = Store.open(directory.resolve("other.db"))) {
             new Archive(other, other.journal(), EventCheck::complaint)
-                    .read(
-                            new ByteArrayInputStream(before.getBytes(StandardCharsets.UTF_8)),
-                            "before.json");
+                    .read(new ByteArrayInputStream(before.getBytes(StandardCharsets.UTF_8)), "before.json");
             long version = other.journal().drafts().find(EDITOR).orElseThrow().version();
             other.journal()
                     .drafts()
@@ -236,9 +226,7 @@ class DraftsTest {
     void aTextThatOnlyWentToTheOtherMachineAndBackStays() throws Exception {
         try (Store other = Store.open(directory.resolve("other.db"))) {
             Text old = Text.of("typed there last week");
-            other.journal()
-                    .drafts()
-                    .save(EDITOR, old, Origin.UNKNOWN, 0, List.of(), NOON.minusSeconds(600_000));
+            other.journal().drafts().save(EDITOR, old, Origin.UNKNOWN, 0, List.of(), NOON.minusSeconds(600_000));
             type("typed here today", "a", 1, 0, NOON);
             var export = new ByteArrayInputStream(exported(store).getBytes(StandardCharsets.UTF_8));
             new Archive(other, other.journal(), EventCheck::complaint).read(export, "backup.json");
@@ -285,36 +273,24 @@ class DraftsTest {
                 .migrate();
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
                 var insert = connection.createStatement()) {
-            insert.executeUpdate(
-                    "insert into drafts (problem, language, source, at) values"
-                            + " ('two-sum', 'python', 'old', "
-                            + NOON.plus(TEN_YEARS).toEpochMilli()
-                            + "), ('two-sum', 'go', 'old too', 5)");
-            insert.executeUpdate(
-                    "insert into session_code (session, item, language, source, at) values ('"
-                            + round
-                            + "', 1, 'go', 'in a round', 5)");
+            insert.executeUpdate("insert into drafts (problem, language, source, at) values"
+                    + " ('two-sum', 'python', 'old', "
+                    + NOON.plus(TEN_YEARS).toEpochMilli()
+                    + "), ('two-sum', 'go', 'old too', 5)");
+            insert.executeUpdate("insert into session_code (session, item, language, source, at) values ('"
+                    + round
+                    + "', 1, 'go', 'in a round', 5)");
         }
 
         try (Store taken = Store.open(file)) {
             Draft old = taken.journal().drafts().find(EDITOR).orElseThrow();
             assertThat(old.text()).isEqualTo(Text.of("old"));
-            taken.journal()
-                    .drafts()
-                    .save(
-                            EDITOR,
-                            Text.of("new"),
-                            new Origin("a", 1),
-                            old.version(),
-                            List.of(),
-                            NOON);
+            taken.journal().drafts().save(EDITOR, Text.of("new"), new Origin("a", 1), old.version(), List.of(), NOON);
             assertThat(text(taken)).isEqualTo("new");
             assertThat(taken.journal().drafts().of(round))
                     .extracting(Draft::editor, Draft::text)
-                    .containsExactly(
-                            org.assertj.core.groups.Tuple.tuple(
-                                    new Editor.OfRound(round, 1, Language.GO),
-                                    Text.of("in a round")));
+                    .containsExactly(org.assertj.core.groups.Tuple.tuple(
+                            new Editor.OfRound(round, 1, Language.GO), Text.of("in a round")));
         }
     }
 }

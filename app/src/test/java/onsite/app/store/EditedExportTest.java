@@ -41,7 +41,9 @@ class EditedExportTest {
     private static final SubmissionId INITECH = SubmissionId.next(LATER, new Random(7));
     private static final JsonMapper JSON = new JsonMapper();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Store store;
 
     @BeforeEach
@@ -71,7 +73,12 @@ class EditedExportTest {
     }
 
     private String title() {
-        return store.journal().entries(Kind.STORY).find("a").orElseThrow().body().title();
+        return store.journal()
+                .entries(Kind.STORY)
+                .find("a")
+                .orElseThrow()
+                .body()
+                .title();
     }
 
     @Test
@@ -79,25 +86,21 @@ class EditedExportTest {
         String edited = export(store.journal()).replace("Deadlock", "Livelock");
 
         Imported first = read(edited, _ -> false);
-        assertThat(new ImportReport(first).sentences())
-                .containsExactly("1 story differs and wasn't changed.");
+        assertThat(new ImportReport(first).sentences()).containsExactly("1 story differs and wasn't changed.");
         assertThat(first.differences().getFirst().fields())
                 .containsExactly(new Difference.Field("title", "Deadlock", "Livelock"));
         assertThat(title()).isEqualTo("Deadlock");
 
-        assertThat(new ImportReport(read(edited, _ -> true)).sentences())
-                .containsExactly("Replaced 1 story.");
+        assertThat(new ImportReport(read(edited, _ -> true)).sentences()).containsExactly("Replaced 1 story.");
         assertThat(title()).isEqualTo("Livelock");
-        assertThat(read(edited, _ -> false))
-                .isEqualTo(new Imported(Map.of(), List.of(), List.of(), List.of()));
+        assertThat(read(edited, _ -> false)).isEqualTo(new Imported(Map.of(), List.of(), List.of(), List.of()));
     }
 
     @Test
     void aStoryThatChangedOnBothComputersIsNamed() throws Exception {
         Journal laptop = store.journal(store.person("laptop", LATER));
         laptop.entries(Kind.STORY).put("a", FullJournal.story("Deadlock"), FullJournal.NOON);
-        laptop.entries(Kind.STORY)
-                .put("a", FullJournal.story("On the train"), LATER.minusSeconds(5));
+        laptop.entries(Kind.STORY).put("a", FullJournal.story("On the train"), LATER.minusSeconds(5));
         store.journal().entries(Kind.STORY).put("a", FullJournal.story("At home"), LATER);
 
         assertThat(read(export(laptop), _ -> false).differences())
@@ -107,8 +110,7 @@ class EditedExportTest {
         read(export(laptop), _ -> true);
         assertThat(title()).isEqualTo("On the train");
 
-        laptop.entries(Kind.STORY)
-                .put("a", FullJournal.story("Next day"), LATER.plusSeconds(90_000));
+        laptop.entries(Kind.STORY).put("a", FullJournal.story("Next day"), LATER.plusSeconds(90_000));
         assertThat(read(export(laptop), _ -> false).overtaken())
                 .flatMap(Difference::fields)
                 .containsExactly(new Difference.Field("title", "On the train", "Next day"));
@@ -131,8 +133,7 @@ class EditedExportTest {
     }
 
     private void change(Journal journal, Application after, int secondsAgo) {
-        journal.applications()
-                .add(INITECH, after, Optional.empty(), LATER.minusSeconds(secondsAgo));
+        journal.applications().add(INITECH, after, Optional.empty(), LATER.minusSeconds(secondsAgo));
     }
 
     /// Another computer, with the same application as this one.
@@ -157,10 +158,8 @@ class EditedExportTest {
         change(store.journal(), application("Dana", ""), 10);
 
         Imported first = read(export(laptop), _ -> false);
-        assertThat(new ImportReport(first).sentences())
-                .containsExactly("1 application differs and wasn't changed.");
-        assertThat(ImportReport.title(first.differences().getFirst()))
-                .isEqualTo("Application: Initech");
+        assertThat(new ImportReport(first).sentences()).containsExactly("1 application differs and wasn't changed.");
+        assertThat(ImportReport.title(first.differences().getFirst())).isEqualTo("Application: Initech");
         assertThat(first.differences().getFirst().fields())
                 .containsExactly(
                         new Difference.Field("contact", "Dana", ""),
@@ -169,11 +168,8 @@ class EditedExportTest {
 
         assertThat(read(export(laptop), _ -> true).replaced()).hasSize(1);
         assertThat(initech().now()).isEqualTo(application("", "Ask about on-call"));
-        assertThat(initech().changes())
-                .map(Tracked.Change::after)
-                .contains(application("Dana", ""));
-        assertThat(read(export(laptop), _ -> true))
-                .isEqualTo(new Imported(Map.of(), List.of(), List.of(), List.of()));
+        assertThat(initech().changes()).map(Tracked.Change::after).contains(application("Dana", ""));
+        assertThat(read(export(laptop), _ -> true)).isEqualTo(new Imported(Map.of(), List.of(), List.of(), List.of()));
     }
 
     @Test
@@ -197,12 +193,7 @@ class EditedExportTest {
     @Test
     void aStepThatHidesNothingIsNoDifference() throws Exception {
         Journal laptop = laptop();
-        laptop.applications()
-                .add(
-                        INITECH,
-                        application("", ""),
-                        Optional.of(Letter.STATUS),
-                        LATER.minusSeconds(20));
+        laptop.applications().add(INITECH, application("", ""), Optional.of(Letter.STATUS), LATER.minusSeconds(20));
         change(store.journal(), application("Dana", ""), 10);
 
         assertThat(read(export(laptop), _ -> false))
@@ -212,22 +203,14 @@ class EditedExportTest {
 
     @Test
     void theWayAFileIsSavedChangesNothing() throws Exception {
-        String sorted =
-                JSON.writerWithDefaultPrettyPrinter()
-                        .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
-                        .writeValueAsString(JSON.readTree(export(store.journal())));
+        String sorted = JSON.writerWithDefaultPrettyPrinter()
+                .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+                .writeValueAsString(JSON.readTree(export(store.journal())));
         String saved =
-                "\ufeff"
-                        + sorted.replace("\n}", ",\n}")
-                                .replace("} ]", "}, ]")
-                                .replace("\n", "\r\n");
+                "\ufeff" + sorted.replace("\n}", ",\n}").replace("} ]", "}, ]").replace("\n", "\r\n");
         assertThat(sorted.indexOf("\"judgements\"")).isLessThan(sorted.indexOf("\"submissions\""));
 
-        for (Charset charset :
-                List.of(
-                        StandardCharsets.UTF_8,
-                        StandardCharsets.UTF_16LE,
-                        StandardCharsets.UTF_16BE)) {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
             assertThat(read(saved.getBytes(charset), _ -> false))
                     .isEqualTo(new Imported(Map.of(), List.of(), List.of(), List.of()));
         }
@@ -237,18 +220,17 @@ class EditedExportTest {
     void aMistakeIsRefusedWithItsLineAndTheFix() throws Exception {
         String export = export(store.journal());
         long line = export.substring(0, export.indexOf("Deadlock")).lines().count();
-        Map<String, String> advice =
-                Map.of(
-                        "\"Deadlock\",,", "line " + line + ", .*Remove the extra comma",
-                        "\"Deadlock\"", "line " + line + ", .*Add the missing comma",
-                        "\"Dead\nlock\",", "line " + line + ", .*for a line break",
-                        "\"a\",\"title\":\"b\",", "line " + line + ", .*appears twice",
-                        "\"a\",\"titel\":\"b\",", "no field \"titel\". .* at line " + (line - 3),
-                        "null,", "'title' is missing.* at line " + (line - 3));
+        Map<String, String> advice = Map.of(
+                "\"Deadlock\",,", "line " + line + ", .*Remove the extra comma",
+                "\"Deadlock\"", "line " + line + ", .*Add the missing comma",
+                "\"Dead\nlock\",", "line " + line + ", .*for a line break",
+                "\"a\",\"title\":\"b\",", "line " + line + ", .*appears twice",
+                "\"a\",\"titel\":\"b\",", "no field \"titel\". .* at line " + (line - 3),
+                "null,", "'title' is missing.* at line " + (line - 3));
 
-        advice.forEach((wrong, sentence) ->
-                assertThatThrownBy(() -> read(export.replace("\"Deadlock\",", wrong), _ -> false))
-                        .hasMessageFindingMatch(sentence));
+        advice.forEach((wrong, sentence) -> assertThatThrownBy(
+                        () -> read(export.replace("\"Deadlock\",", wrong), _ -> false))
+                .hasMessageFindingMatch(sentence));
         assertThatThrownBy(() -> read(export.getBytes(Charset.forName("windows-1252")), _ -> false))
                 .hasMessageContaining("Save the file as UTF-8.");
     }
@@ -256,20 +238,19 @@ class EditedExportTest {
     /// Edits random texts of an export, while the journal goes on.
     @Test
     void whatIsExportedChangedAndImportedIsThereOrNamed() throws Exception {
-        Set<String> texts =
-                Set.of(
-                        "title",
-                        "action",
-                        "numbers",
-                        "role",
-                        "notes",
-                        "text",
-                        "name",
-                        "limit",
-                        "seed",
-                        "note",
-                        "source",
-                        "Solution.java");
+        Set<String> texts = Set.of(
+                "title",
+                "action",
+                "numbers",
+                "role",
+                "notes",
+                "text",
+                "name",
+                "limit",
+                "seed",
+                "note",
+                "source",
+                "Solution.java");
         for (int seed = 0; seed < 25; seed++) {
             var random = new Random(seed);
             JsonNode file = JSON.readTree(export(store.journal()));
@@ -277,16 +258,15 @@ class EditedExportTest {
             Set<String> edited = new HashSet<>();
             for (String list : List.of("entries", "submissions", "drafts")) {
                 for (JsonNode row : file.get(list)) {
-                    List<String> keys =
-                            texts.stream()
-                                    .sorted()
-                                    .filter(key -> row.findParent(key) != null)
-                                    .toList();
+                    List<String> keys = texts.stream()
+                            .sorted()
+                            .filter(key -> row.findParent(key) != null)
+                            .toList();
                     if (!keys.isEmpty()
                             && !row.has("aside")
                             && random.nextInt(4) == 0
-                            && edited.add(
-                                    row.path("kind").asText(list) + row.path("id").asText())) {
+                            && edited.add(row.path("kind").asText(list)
+                                    + row.path("id").asText())) {
                         String key = keys.get(random.nextInt(keys.size()));
                         edits.add("edit " + seed + "." + edits.size() + ".");
                         ((ObjectNode) row.findParent(key)).put(key, edits.getLast());
@@ -294,9 +274,7 @@ class EditedExportTest {
                 }
             }
             if (random.nextBoolean()) {
-                store.journal()
-                        .entries(Kind.STORY)
-                        .put("a", FullJournal.story("Mine " + seed), LATER);
+                store.journal().entries(Kind.STORY).put("a", FullJournal.story("Mine " + seed), LATER);
             }
             String mine = title();
             boolean replace = random.nextBoolean();

@@ -63,9 +63,8 @@ public final class FullJournal {
     /// @return the submission that it has
     public static SubmissionId fill(Store store, Journal journal, Random random) {
         SubmissionId id = SubmissionId.next(NOON, random);
-        Submission submission =
-                Submission.of(TWO_SUM, Language.JAVA, "class Solution {} // ü")
-                        .withStatedTime(Optional.of(Growth.LINEARITHMIC));
+        Submission submission = Submission.of(TWO_SUM, Language.JAVA, "class Solution {} // ü")
+                .withStatedTime(Optional.of(Growth.LINEARITHMIC));
         store.submissions().accept(journal.person(), id, submission, new Scope.All(), NOON);
         store.submissions().judged(id, Judgements.accepted(), NOON.plusSeconds(1));
         journal.drafts()
@@ -80,14 +79,13 @@ public final class FullJournal {
         var card = ExerciseId.card(new Slug("a-card"));
         journal.done().add(Done.rated(card, Rating.HARD, Duration.ofMillis(1_200), NOON));
         journal.done()
-                .add(
-                        new Done(
-                                id.text(),
-                                ExerciseId.problem(TWO_SUM),
-                                Optional.of(Rating.GOOD),
-                                "Solved at once.",
-                                Duration.ofMinutes(9),
-                                NOON));
+                .add(new Done(
+                        id.text(),
+                        ExerciseId.problem(TWO_SUM),
+                        Optional.of(Rating.GOOD),
+                        "Solved at once.",
+                        Duration.ofMinutes(9),
+                        NOON));
         journal.done().correct(id, Rating.EASY, NOON.plusSeconds(3));
         SessionId session = SessionId.next(random);
         var round = RoundPlan.single(TWO_SUM, 45).json().put("note", "ü");
@@ -109,8 +107,7 @@ public final class FullJournal {
         journal.entries(Kind.WIN).put(id.text(), new Text("I slept well"), NOON);
         journal.entries(Kind.WIN).remove(id.text(), NOON.plusSeconds(2));
         var step = new DayList.Step("mock", "Mock round", "/mocks", List.of(), 60, false);
-        journal.entries(Kind.DAY)
-                .put("2026-03-02", new DayList(List.of(step), Instant.EPOCH), NOON);
+        journal.entries(Kind.DAY).put("2026-03-02", new DayList(List.of(step), Instant.EPOCH), NOON);
         return id;
     }
 }

@@ -38,8 +38,8 @@ class GroupDraftsTest {
     @Test
     void aDraftIsSavedWhileSomebodyElseWrites() {
         try (Store store = Store.open(Databases.newPostgreSql())) {
-            long version =
-                    store.write(_ -> CompletableFuture.supplyAsync(() -> save(store, "a")).join());
+            long version = store.write(
+                    _ -> CompletableFuture.supplyAsync(() -> save(store, "a")).join());
 
             assertThat(version).isEqualTo(1);
         }
@@ -49,10 +49,9 @@ class GroupDraftsTest {
     void simultaneousSavesGetOneVersionEach() throws Exception {
         try (Store store = Store.open(Databases.newPostgreSql());
                 var threads = Executors.newFixedThreadPool(4)) {
-            List<Callable<Long>> saves =
-                    IntStream.range(0, 20)
-                            .<Callable<Long>>mapToObj(i -> () -> save(store, "text " + i))
-                            .toList();
+            List<Callable<Long>> saves = IntStream.range(0, 20)
+                    .<Callable<Long>>mapToObj(i -> () -> save(store, "text " + i))
+                    .toList();
 
             assertThat(threads.invokeAll(saves)).map(Future::resultNow).doesNotHaveDuplicates();
         }
@@ -66,18 +65,14 @@ class GroupDraftsTest {
             save(laptop, "brought along");
             var copy = new ArchiveCopy(laptop, store, store.journal(), _ -> false, Instant.EPOCH);
 
-            Future<Imported> imported =
-                    store.writeDrafts(
-                            Person.LOCAL,
-                            handle -> {
-                                Future<Imported> begun =
-                                        threads.submit(() -> copy.copy(text -> text));
-                                while (!begun.isDone() && locks(handle, "not granted") == 0) {
-                                    Thread.onSpinWait();
-                                }
-                                assertThat(locks(handle, "granted")).as("only ours").isEqualTo(1);
-                                return begun;
-                            });
+            Future<Imported> imported = store.writeDrafts(Person.LOCAL, handle -> {
+                Future<Imported> begun = threads.submit(() -> copy.copy(text -> text));
+                while (!begun.isDone() && locks(handle, "not granted") == 0) {
+                    Thread.onSpinWait();
+                }
+                assertThat(locks(handle, "granted")).as("only ours").isEqualTo(1);
+                return begun;
+            });
 
             imported.get();
             assertThat(store.journal().drafts().find(Editor.at("two-sum", Language.JAVA)))
@@ -86,10 +81,9 @@ class GroupDraftsTest {
     }
 
     private static int locks(Handle handle, String condition) {
-        return handle.select(
-                        "select count(*) from pg_locks join pg_database d on d.oid = database where"
-                                + " datname = current_database() and locktype = 'advisory' and "
-                                + condition)
+        return handle.select("select count(*) from pg_locks join pg_database d on d.oid = database where"
+                        + " datname = current_database() and locktype = 'advisory' and "
+                        + condition)
                 .mapTo(Integer.class)
                 .one();
     }

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HomeTest {
-    @TempDir private Path parent;
+    @TempDir
+    private Path parent;
 
     private static String permissions(Path path) throws Exception {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
@@ -37,13 +38,12 @@ class HomeTest {
             }
             assertThat(permissions(folder)).isEqualTo("rwx------");
             assertThat(seen)
-                    .isEqualTo(
-                            Map.of(
-                                    "cache", "rwx------",
-                                    "onsite.db", "rw-------",
-                                    "onsite.db-shm", "rw-------",
-                                    "onsite.db-wal", "rw-------",
-                                    "onsite.db-old", "rw-------"));
+                    .isEqualTo(Map.of(
+                            "cache", "rwx------",
+                            "onsite.db", "rw-------",
+                            "onsite.db-shm", "rw-------",
+                            "onsite.db-wal", "rw-------",
+                            "onsite.db-old", "rw-------"));
         }
     }
 }

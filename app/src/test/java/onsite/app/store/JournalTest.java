@@ -38,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 class JournalTest {
     private static final Slug TWO_SUM = new Slug("two-sum");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     static String exported(Store store, Journal journal) throws IOException {
         var out = new ByteArrayOutputStream();
@@ -46,12 +47,9 @@ class JournalTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    static Map<String, Integer> imported(Store store, Journal journal, String text)
-            throws IOException {
+    static Map<String, Integer> imported(Store store, Journal journal, String text) throws IOException {
         return new Archive(store, journal, EventCheck::complaint)
-                .read(
-                        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                        "backup.json")
+                .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }
 
@@ -65,16 +63,15 @@ class JournalTest {
 
             assertThat(exported(store, bob)).isEqualTo(nothing);
             assertThat(exported(store, ada)).contains("Deadlock", "I slept well", "first try");
-            assertThat(bob.history().newest(Optional.empty(), Optional.empty(), 9)).isEmpty();
+            assertThat(bob.history().newest(Optional.empty(), Optional.empty(), 9))
+                    .isEmpty();
             assertThat(bob.drafts().find(EDITOR)).isEmpty();
             assertThat(bob.practice().unrated(0).exercises()).isEmpty();
             assertThat(store.person("ada", NOON)).isEqualTo(ada.person());
 
             bob.entries(Kind.STORY).put("a", story("Mine"), NOON);
-            bob.drafts()
-                    .save(EDITOR, Draft.Text.of("mine"), Draft.Origin.UNKNOWN, 0, List.of(), NOON);
-            assertThat(ada.entries(Kind.STORY).find("a").orElseThrow().body())
-                    .isEqualTo(story("Deadlock"));
+            bob.drafts().save(EDITOR, Draft.Text.of("mine"), Draft.Origin.UNKNOWN, 0, List.of(), NOON);
+            assertThat(ada.entries(Kind.STORY).find("a").orElseThrow().body()).isEqualTo(story("Deadlock"));
             assertThat(ada.drafts().find(EDITOR).orElseThrow().text().source()).isEqualTo("class");
         }
     }
@@ -179,19 +176,12 @@ class JournalTest {
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             SessionId session = SessionId.next(new Random(1));
             var body = RoundPlan.single(TWO_SUM, 45).json();
-            List<Callable<Integer>> writers =
-                    IntStream.range(0, 100)
-                            .<Callable<Integer>>mapToObj(_ ->
-                                    () ->
-                                            store.journal()
-                                                    .sessions()
-                                                    .append(
-                                                            session,
-                                                            SessionLog.Kind.NOTES,
-                                                            body,
-                                                            NOON)
-                                                    .seq())
-                            .toList();
+            List<Callable<Integer>> writers = IntStream.range(0, 100)
+                    .<Callable<Integer>>mapToObj(_ -> () -> store.journal()
+                            .sessions()
+                            .append(session, SessionLog.Kind.NOTES, body, NOON)
+                            .seq())
+                    .toList();
             Set<Integer> places = new TreeSet<>();
             for (var written : threads.invokeAll(writers)) {
                 places.add(written.get());

@@ -34,7 +34,9 @@ class JudgementSpansTest {
     private static String export = "";
     private static List<String> judgements = List.of();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private int stores;
 
     /// Judgements of many lengths, so that they begin and end all over the parser's buffer.
@@ -42,24 +44,22 @@ class JudgementSpansTest {
     static void export(@TempDir Path folder) throws IOException {
         var random = new Random(3);
         try (Store store = Store.open(folder.resolve("onsite.db"))) {
-            var submission =
-                    new Submission(
-                            ExerciseId.of("two-sum"),
-                            Language.JAVA,
-                            new TreeMap<>(Map.of("Solution.java", "class Solution {}")),
-                            Optional.empty());
+            var submission = new Submission(
+                    ExerciseId.of("two-sum"),
+                    Language.JAVA,
+                    new TreeMap<>(Map.of("Solution.java", "class Solution {}")),
+                    Optional.empty());
             store.together(() -> {
                 for (int i = 0; i < 200; i++) {
                     SubmissionId id = SubmissionId.next(NOON, random);
                     store.submissions().accept(Person.LOCAL, id, submission, new Scope.All(), NOON);
                     store.submissions().judged(id, Judgements.wrong(), NOON);
                     String longer = FIELD + "é€},\\\"".repeat(random.nextInt(1_500));
-                    store.write(handle ->
-                            handle.execute(
-                                    "update judgements set judgement = replace(judgement, ?, ?) where submission = ?",
-                                    FIELD,
-                                    longer,
-                                    id.text()));
+                    store.write(handle -> handle.execute(
+                            "update judgements set judgement = replace(judgement, ?, ?) where submission = ?",
+                            FIELD,
+                            longer,
+                            id.text()));
                 }
             });
             var out = new ByteArrayOutputStream();
@@ -75,10 +75,9 @@ class JudgementSpansTest {
     }
 
     private static List<String> judgements(Store store) {
-        return store.read(handle ->
-                handle.select("select judgement from judgements order by submission")
-                        .mapTo(String.class)
-                        .list());
+        return store.read(handle -> handle.select("select judgement from judgements order by submission")
+                .mapTo(String.class)
+                .list());
     }
 
     private List<String> imported(String text, Charset charset) throws IOException {
@@ -127,29 +126,22 @@ class JudgementSpansTest {
                 .hasMessageContaining("judgements[199]: 'sandbox' is missing");
         assertThatThrownBy(() -> importedWith(json -> "{\"printed\":\"\"," + json.substring(1)))
                 .hasMessageContaining("A key appears twice");
-        assertThatThrownBy(() -> importedWith(_ -> "[0,10]"))
-                .hasMessageContaining("judgements[199]");
+        assertThatThrownBy(() -> importedWith(_ -> "[0,10]")).hasMessageContaining("judgements[199]");
     }
 
     @Test
     void noMigrationFindsASpanInPlaceOfAJudgement() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("src/main/resources/db"))) {
-            List<Path> later =
-                    files.filter(Files::isRegularFile)
-                            .filter(file ->
-                                    Integer.parseInt(
-                                                    file.getFileName()
-                                                            .toString()
-                                                            .split("[V_]", -1)[1])
-                                            > JudgementSpans.SINCE)
-                            .toList();
+            List<Path> later = files.filter(Files::isRegularFile)
+                    .filter(file ->
+                            Integer.parseInt(file.getFileName().toString().split("[V_]", -1)[1]) > JudgementSpans.SINCE)
+                    .toList();
             assertThat(later)
                     .isNotEmpty()
-                    .allSatisfy(file ->
-                            assertThat(file)
-                                    .content()
-                                    .as("raise JudgementSpans.SINCE")
-                                    .doesNotContain("judgements"));
+                    .allSatisfy(file -> assertThat(file)
+                            .content()
+                            .as("raise JudgementSpans.SINCE")
+                            .doesNotContain("judgements"));
         }
     }
 }

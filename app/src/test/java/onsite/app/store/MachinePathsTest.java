@@ -15,13 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MachinePathsTest {
     @Test
-    void theFolderOfARoundStaysHereAndItsExportDoesNotDiffer(@TempDir Path home)
-            throws IOException {
+    void theFolderOfARoundStaysHereAndItsExportDoesNotDiffer(@TempDir Path home) throws IOException {
         try (Store store = Store.open(home.resolve("onsite.db"))) {
             var began = new Kind.Fields(Map.of("folder", "/home/anna/my work/payouts"));
-            store.journal()
-                    .entries(Kind.ASSISTED)
-                    .append("01kbn2c0e0000000000000000a", began, Instant.EPOCH);
+            store.journal().entries(Kind.ASSISTED).append("01kbn2c0e0000000000000000a", began, Instant.EPOCH);
             var archive = new Archive(store, store.journal(), _ -> Optional.empty());
             var out = new ByteArrayOutputStream();
             archive.write(out, Instant.EPOCH);
@@ -38,15 +35,13 @@ class MachinePathsTest {
 
     @Test
     void aJudgementLosesThePathsOfTheMachineButNotThoseOfATest() {
-        String judgement =
-                """
+        String judgement = """
                 {"input":"/srv/my data/a","printed":"File \\"/usr/lib/python3/json/decoder.py\\"\\n\\t/opt/go/src/a.go:3",\
                 "message":"/srv/my data/cache/x and /tmp/onsite-7/run failed on /a/b/c, see https://a.org/b/c.py"}\
                 """;
 
         assertThat(new MachinePaths(Path.of("/srv/my data")).outOfJudgement(judgement))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         {"input":"/srv/my data/a","printed":"File \\"…/decoder.py\\"\\n\\t…/a.go:3",\
                         "message":"…/x and …/run failed on /a/b/c, see https://a.org/b/c.py"}\
                         """);

@@ -31,8 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 class MuchDataTest {
     private static final Instant NOON = FullJournal.NOON;
 
-    @TempDir private static Path prepared;
-    @TempDir private Path folder;
+    @TempDir
+    private static Path prepared;
+
+    @TempDir
+    private Path folder;
+
     private final Random random = new Random(1);
     private Store store;
 
@@ -84,12 +88,11 @@ class MuchDataTest {
 
     @Test
     void whatWasRolledBackIsNotKept() {
-        assertThatThrownBy(() ->
-                        store.together(() -> {
-                            wins(store).put("lost", new Kind.Text("a"), NOON);
-                            assertThat(wins(store).current()).hasSize(1);
-                            throw new IllegalStateException("roll back");
-                        }))
+        assertThatThrownBy(() -> store.together(() -> {
+                    wins(store).put("lost", new Kind.Text("a"), NOON);
+                    assertThat(wins(store).current()).hasSize(1);
+                    throw new IllegalStateException("roll back");
+                }))
                 .hasMessage("roll back");
         wins(store).put("kept", new Kind.Text("b"), NOON);
 
@@ -114,9 +117,7 @@ class MuchDataTest {
     private void rate(SubmissionId id) {
         store.submissions().judged(id, Judgements.wrong(), NOON);
         var exercise = ExerciseId.of("any");
-        store.journal()
-                .done()
-                .add(new Done(id.text(), exercise, Optional.empty(), "WA", Duration.ZERO, NOON));
+        store.journal().done().add(new Done(id.text(), exercise, Optional.empty(), "WA", Duration.ZERO, NOON));
     }
 
     @Test
@@ -130,11 +131,9 @@ class MuchDataTest {
             new Archive(full, full.journal(), _ -> Optional.empty()).write(export, NOON);
         }
         var archive = new Archive(store, store.journal(), _ -> Optional.empty());
-        store.write(handle ->
-                handle.execute(
-                        "create trigger crash before insert on submissions"
-                                + " when (select count(*) from submissions) = 25"
-                                + " begin select raise(abort, 'crash'); end"));
+        store.write(handle -> handle.execute("create trigger crash before insert on submissions"
+                + " when (select count(*) from submissions) = 25"
+                + " begin select raise(abort, 'crash'); end"));
 
         assertThatThrownBy(() -> archive.read(new ByteArrayInputStream(export.toByteArray()), "f"))
                 .hasMessageContaining("crash");
@@ -142,7 +141,8 @@ class MuchDataTest {
         store.write(handle -> handle.execute("drop trigger crash"));
 
         assertThat(early).isBetween(1, 24);
-        assertThat(archive.read(new ByteArrayInputStream(export.toByteArray()), "f").added())
+        assertThat(archive.read(new ByteArrayInputStream(export.toByteArray()), "f")
+                        .added())
                 .isEqualTo(Map.of("submissions", count - early));
     }
 }

@@ -17,7 +17,8 @@ class OldApplicationsTest {
     private static final long FIRST = 1_795_521_600_000L;
     private static final long DAY = 86_400_000;
 
-    @TempDir private Path temp;
+    @TempDir
+    private Path temp;
 
     private SQLiteDataSource old;
     private int days;
@@ -32,10 +33,9 @@ class OldApplicationsTest {
     /// @param steps such as `screen passed`, one a day
     private void application(String company, String... steps) throws SQLException {
         try (var connection = old.getConnection();
-                var insert =
-                        connection.prepareStatement(
-                                "insert into applications (application, company, stage, outcome, at)"
-                                        + " values (?, ?, ?, ?, ?)")) {
+                var insert = connection.prepareStatement(
+                        "insert into applications (application, company, stage, outcome, at)"
+                                + " values (?, ?, ?, ?, ?)")) {
             for (String step : steps) {
                 insert.setString(1, "01kbn2c0e000000000000000" + company);
                 insert.setString(2, company);

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 class OneWriterTest {
     private static final int ROWS = 500;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final Random random = new Random(1);
 
     @OnBothDatabases
@@ -44,14 +46,12 @@ class OneWriterTest {
             var saving = new Thread(() -> wins.put("save", new Kind.Text("a"), NOON));
             List<Row> meanwhile = new ArrayList<>();
             var batches = new Batches(store, Person.LOCAL, meanwhile::add);
-            batches.add(
-                    0,
-                    (_, _) -> {
-                        saving.start();
-                        while (!store.hasWaitingWriter()) {
-                            Thread.onSpinWait();
-                        }
-                    });
+            batches.add(0, (_, _) -> {
+                saving.start();
+                while (!store.hasWaitingWriter()) {
+                    Thread.onSpinWait();
+                }
+            });
             int size = 500;
             for (int i = 0; i < ROWS; i++) {
                 var row = new Row(Kind.WIN.word(), "row" + i, "{\"text\":\"a\"}", 1);
@@ -75,7 +75,8 @@ class OneWriterTest {
     }
 
     private List<Listed> paste(Journal journal, int count, Function<Application, String> key) {
-        List<Listed> list = IntStream.range(0, count).mapToObj(OneWriterTest::onsite).toList();
+        List<Listed> list =
+                IntStream.range(0, count).mapToObj(OneWriterTest::onsite).toList();
         return journal.applications().addMissing(list, key, ZoneOffset.UTC, NOON, random);
     }
 
@@ -102,13 +103,12 @@ class OneWriterTest {
         try (Store store = database.open(folder, "store")) {
             Journal journal = store.journal();
             var overtaken = new AtomicBoolean();
-            Function<Application, String> slowKey =
-                    each -> {
-                        if (each.company().equals("Company 2") && !overtaken.getAndSet(true)) {
-                            assertThat(paste(journal, 2, Application::company)).hasSize(2);
-                        }
-                        return each.company();
-                    };
+            Function<Application, String> slowKey = each -> {
+                if (each.company().equals("Company 2") && !overtaken.getAndSet(true)) {
+                    assertThat(paste(journal, 2, Application::company)).hasSize(2);
+                }
+                return each.company();
+            };
 
             assertThat(paste(journal, 3, slowKey)).containsExactly(onsite(2));
             assertThat(journal.applications().all(ZoneOffset.UTC)).hasSize(3);
@@ -122,8 +122,7 @@ class OneWriterTest {
             Tracked first = applications(store).getFirst();
             Application offer = first.now().at(Stage.OFFER);
 
-            applications.add(
-                    new SubmissionId(first.id()), offer, Optional.empty(), NOON.minusSeconds(60));
+            applications.add(new SubmissionId(first.id()), offer, Optional.empty(), NOON.minusSeconds(60));
 
             assertThat(applications.all(ZoneOffset.UTC))
                     .extracting(each -> each.now().stage())
@@ -159,14 +158,12 @@ class OneWriterTest {
             log.announced(id, Judgements.wrong("Early."), NOON);
             log.judged(id, Judgements.wrong(), NOON);
             log.judged(id, Judgements.accepted(), NOON);
-            assertThat(log.find(id).flatMap(StoredSubmission::judgement))
-                    .contains(Judgements.wrong());
+            assertThat(log.find(id).flatMap(StoredSubmission::judgement)).contains(Judgements.wrong());
 
             store.write(handle -> handle.execute("update judgements set judgement = ?", "{}"));
             log.judged(id, Judgements.accepted(), NOON);
 
-            assertThat(log.find(id).flatMap(StoredSubmission::judgement))
-                    .contains(Judgements.accepted());
+            assertThat(log.find(id).flatMap(StoredSubmission::judgement)).contains(Judgements.accepted());
         }
     }
 }

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 /// An older Onsite refuses a database only if its version is higher. So the version has to go up
 /// whenever a record gains a kind, a field or a constant.
 class RecordShapesTest {
-    private static final Path RECORDED =
-            Path.of("src/test/recorded/records-" + Migrations.NEWEST + ".txt");
+    private static final Path RECORDED = Path.of("src/test/recorded/records-" + Migrations.NEWEST + ".txt");
 
     @Test
     void recordsChangeOnlyWithTheVersion() throws IOException {
@@ -38,18 +37,16 @@ class RecordShapesTest {
     private static void describe(String path, Type type, Set<String> shapes) {
         shapes.add(path);
         if (type instanceof ParameterizedType generic) {
-            Stream.of(generic.getActualTypeArguments())
-                    .forEach(each -> describe(path, each, shapes));
+            Stream.of(generic.getActualTypeArguments()).forEach(each -> describe(path, each, shapes));
         } else if (type instanceof Class<?> plain && plain.isRecord()) {
             for (RecordComponent field : plain.getRecordComponents()) {
                 describe(path + "." + field.getName(), field.getGenericType(), shapes);
             }
         } else if (type instanceof Class<?> plain && plain.isEnum()) {
-            shapes.add(
-                    Stream.of(plain.getEnumConstants())
-                            .map(each -> ((Enum<?>) each).name())
-                            .sorted()
-                            .collect(Collectors.joining(" ", path + " = ", "")));
+            shapes.add(Stream.of(plain.getEnumConstants())
+                    .map(each -> ((Enum<?>) each).name())
+                    .sorted()
+                    .collect(Collectors.joining(" ", path + " = ", "")));
         }
     }
 }

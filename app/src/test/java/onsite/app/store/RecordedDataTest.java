@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// gets all of them.
 @Tag("slow")
 class RecordedDataTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @ValueSource(ints = {40, 200})
@@ -42,8 +43,7 @@ class RecordedDataTest {
             assertThat(imported(postgres, postgres.journal(), export))
                     .containsKey("submissions")
                     .isEqualTo(imported(sqlite, sqlite.journal(), export));
-            assertThat(exported(postgres, postgres.journal()))
-                    .isEqualTo(exported(sqlite, sqlite.journal()));
+            assertThat(exported(postgres, postgres.journal())).isEqualTo(exported(sqlite, sqlite.journal()));
         }
     }
 

@@ -32,11 +32,14 @@ class RecoveryTest {
     private static final int PAGE = 4096;
     private static final ZonedDateTime NOW = FullJournal.NOON.atZone(ZoneOffset.UTC);
 
-    @TempDir private static Path prepared;
+    @TempDir
+    private static Path prepared;
+
     private static byte[] whole;
     private static Set<String> original;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @BeforeAll
     static void fill() throws Exception {
@@ -56,13 +59,7 @@ class RecoveryTest {
             String code = "// ü " + i + "x".repeat(random.nextInt(i % 4 == 0 ? 14_000 : 300));
             var slug = new Slug("problem-" + i);
             Instant at = FullJournal.NOON.plusSeconds(i);
-            store.submissions()
-                    .accept(
-                            Person.LOCAL,
-                            id,
-                            Submission.of(slug, Language.JAVA, code),
-                            new Scope.All(),
-                            at);
+            store.submissions().accept(Person.LOCAL, id, Submission.of(slug, Language.JAVA, code), new Scope.All(), at);
             store.submissions().judged(id, Judgements.wrong(), at);
             store.journal().entries(Kind.WIN).put(id.text(), new Kind.Text("w".repeat(9 * i)), at);
             store.journal()
@@ -79,16 +76,10 @@ class RecoveryTest {
 
     private static Set<String> rows(Path file) {
         return Jdbi.create("jdbc:sqlite:" + file)
-                .withHandle(handle ->
-                        Stream.of("entries", "submissions", "judgements", "drafts")
-                                .flatMap(table ->
-                                        handle
-                                                .createQuery("select * from " + table)
-                                                .mapToMap()
-                                                .list()
-                                                .stream()
-                                                .map(row -> table + row))
-                                .collect(Collectors.toSet()));
+                .withHandle(handle -> Stream.of("entries", "submissions", "judgements", "drafts")
+                        .flatMap(table -> handle.createQuery("select * from " + table).mapToMap().list().stream()
+                                .map(row -> table + row))
+                        .collect(Collectors.toSet()));
     }
 
     private record Salvaged(Losses losses, Set<String> rows) {}
@@ -137,8 +128,7 @@ class RecoveryTest {
         for (int seed = 0; seed < 8; seed++) {
             var random = new Random(seed * 7919L);
             byte[] bytes = withPagesDestroyed(random, 12);
-            int length =
-                    seed % 2 == 0 ? bytes.length : random.nextInt(bytes.length / 2, bytes.length);
+            int length = seed % 2 == 0 ? bytes.length : random.nextInt(bytes.length / 2, bytes.length);
 
             Salvaged got = salvage(Arrays.copyOf(bytes, length));
 
@@ -164,8 +154,7 @@ class RecoveryTest {
             try (ReadableStore readable = ReadableStore.ofBackup(file)) {
                 Store store = readable.store();
                 var out = new ByteArrayOutputStream();
-                new Archive(store, store.journal(), _ -> Optional.empty())
-                        .write(out, NOW.toInstant());
+                new Archive(store, store.journal(), _ -> Optional.empty()).write(out, NOW.toInstant());
                 assertThat(Columns.json(out.toString(StandardCharsets.UTF_8)).get("entries"))
                         .as("seed %d", seed)
                         .hasSizeGreaterThan(30);

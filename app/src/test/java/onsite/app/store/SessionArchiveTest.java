@@ -28,7 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SessionArchiveTest {
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final SessionId session = SessionId.next(new Random(3));
     private Store full;
     private Store empty;
@@ -65,9 +67,7 @@ class SessionArchiveTest {
 
     private static Map<String, Integer> imported(Store store, String text) throws IOException {
         return new Archive(store, store.journal(), EventCheck::complaint)
-                .read(
-                        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                        "backup.json")
+                .read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "backup.json")
                 .added();
     }
 
@@ -83,11 +83,7 @@ class SessionArchiveTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     "kind":"ended"    | "kind":"cancelled"   | entries[1] of kind 'session': 'kind' must be one of round, loop,
                     "language" : "go" | "language" : "logo"  | drafts[0]: 'language' must be one of java, python, go, not "logo"
                     "place" : "       | "place" : "../       | drafts[0]: '..' is not

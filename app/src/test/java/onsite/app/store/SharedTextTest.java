@@ -17,7 +17,8 @@ class SharedTextTest {
     private static final SessionId ROUND = SessionId.next(new Random(1));
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static SharedText text(Store store) {
         new RoundLinks(store).add(ROUND, Person.LOCAL, "Ines", true, "{}", "go", NOW);
@@ -53,10 +54,7 @@ class SharedTextTest {
             shared.startWith("ab");
             shared.startWith("something else");
 
-            assertThat(
-                            IntStream.range(0, 8)
-                                    .parallel()
-                                    .filter(_ -> shared.add(1, edit("[2, [0, \"c\"]]"))))
+            assertThat(IntStream.range(0, 8).parallel().filter(_ -> shared.add(1, edit("[2, [0, \"c\"]]"))))
                     .hasSize(1);
             assertThatIllegalArgumentException().isThrownBy(() -> shared.add(2, edit("[4]")));
             assertThatIllegalArgumentException().isThrownBy(() -> shared.add(3, edit("[3]")));
@@ -96,8 +94,7 @@ class SharedTextTest {
         try (Store store = Databases.SQLITE.open(folder, "full")) {
             SharedText shared = text(store);
             shared.startWith("a");
-            store.write(
-                    handle -> handle.execute("update round_edits set total = ?", (8 << 20) - 200));
+            store.write(handle -> handle.execute("update round_edits set total = ?", (8 << 20) - 200));
 
             assertThat(shared.add(1, edit("[1]"))).isTrue();
             assertThatIllegalArgumentException()

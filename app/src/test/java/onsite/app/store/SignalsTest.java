@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SignalsTest {
     private static final String CATCH_UP = "catch up";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
 
     @OnBothDatabases
@@ -27,11 +29,10 @@ class SignalsTest {
             }
             store.signals().send("rounds", "another topic");
             assertThatIllegalStateException()
-                    .isThrownBy(() ->
-                            store.together(() -> {
-                                store.signals().send("round", "rolled back");
-                                throw new IllegalStateException();
-                            }));
+                    .isThrownBy(() -> store.together(() -> {
+                        store.signals().send("round", "rolled back");
+                        throw new IllegalStateException();
+                    }));
             store.together(() -> store.signals().send("round", "one two"));
             store.signals().send("round", "");
 
@@ -47,13 +48,11 @@ class SignalsTest {
             store.signals().listen("round", heard::add, () -> heard.add(CATCH_UP));
             assertThat(heard.take()).isEqualTo(CATCH_UP);
 
-            store.read(handle ->
-                    handle.select(
-                                    "select pg_terminate_backend(pid) from pg_stat_activity"
-                                            + " where datname = current_database()"
-                                            + " and query in ('listen onsite', 'select 1')")
-                            .mapToMap()
-                            .list());
+            store.read(handle -> handle.select("select pg_terminate_backend(pid) from pg_stat_activity"
+                            + " where datname = current_database()"
+                            + " and query in ('listen onsite', 'select 1')")
+                    .mapToMap()
+                    .list());
 
             assertThat(heard.take()).isEqualTo(CATCH_UP);
             store.signals().send("round", "again");

@@ -35,7 +35,9 @@ class StoreTest {
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00.123Z");
     private static final Slug TWO_SUM = new Slug("two-sum");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final Random random = new Random(7);
     private Store store;
 
@@ -54,7 +56,11 @@ class StoreTest {
         var source = new org.sqlite.SQLiteDataSource();
         source.setUrl("jdbc:sqlite:" + directory.resolve("onsite.db"));
 
-        assertThat(Migrations.sqlite(source, "latest").info().current().getVersion().getVersion())
+        assertThat(Migrations.sqlite(source, "latest")
+                        .info()
+                        .current()
+                        .getVersion()
+                        .getVersion())
                 .isEqualTo(Migrations.NEWEST);
         assertThat(Migrations.sqlite(source, "latest").info().pending()).isEmpty();
     }
@@ -83,8 +89,7 @@ class StoreTest {
                 var other = connection.createStatement()) {
             other.execute("begin immediate");
 
-            assertThatThrownBy(() ->
-                            impatient.journal().entries(Kind.WIN).put("a", new Text("Slept"), NOON))
+            assertThatThrownBy(() -> impatient.journal().entries(Kind.WIN).put("a", new Text("Slept"), NOON))
                     .isInstanceOf(StoreBusy.class)
                     .hasMessageContaining("another Onsite is writing");
             other.execute("rollback");
@@ -94,12 +99,7 @@ class StoreTest {
     private SubmissionId accepted(Slug problem, Scope scope) {
         SubmissionId id = SubmissionId.next(NOON, random);
         store.submissions()
-                .accept(
-                        Person.LOCAL,
-                        id,
-                        Submission.of(problem, Language.JAVA, "class Solution {}"),
-                        scope,
-                        NOON);
+                .accept(Person.LOCAL, id, Submission.of(problem, Language.JAVA, "class Solution {}"), scope, NOON);
         return id;
     }
 
@@ -114,8 +114,7 @@ class StoreTest {
         reopen();
 
         StoredSubmission stored = store.submissions().find(id).orElseThrow();
-        assertThat(stored.submission().files())
-                .isEqualTo(Map.of("Solution.java", "class Solution {}"));
+        assertThat(stored.submission().files()).isEqualTo(Map.of("Solution.java", "class Solution {}"));
         assertThat(stored.scope()).isEqualTo(new Scope.Custom(List.of("[[1,2],3]")));
         assertThat(stored.at()).isEqualTo(NOON);
         assertThat(stored.judged()).isEmpty();
@@ -124,9 +123,8 @@ class StoreTest {
     @Test
     void whatTheCandidateStatedIsKept() {
         SubmissionId id = SubmissionId.next(NOON, random);
-        Submission submission =
-                Submission.of(TWO_SUM, Language.JAVA, "class Solution {}")
-                        .withStatedTime(Optional.of(Growth.LINEARITHMIC));
+        Submission submission = Submission.of(TWO_SUM, Language.JAVA, "class Solution {}")
+                .withStatedTime(Optional.of(Growth.LINEARITHMIC));
         store.submissions().accept(Person.LOCAL, id, submission, new Scope.All(), NOON);
         var editor = new Editor.OfProblem(TWO_SUM, Language.JAVA);
         var text = new Draft.Text("class", Optional.of(Growth.QUADRATIC));
@@ -150,18 +148,16 @@ class StoreTest {
                 .migrate();
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
                 var insert = connection.createStatement()) {
-            insert.executeUpdate(
-                    "insert into submissions (id, problem, language, files, scope, at) values"
-                            + " ('0123456789abcdefghjkmnpqrs', 'two-sum', 'java',"
-                            + " '{\"Solution.java\":\"class\"}', 'all', 1)");
+            insert.executeUpdate("insert into submissions (id, problem, language, files, scope, at) values"
+                    + " ('0123456789abcdefghjkmnpqrs', 'two-sum', 'java',"
+                    + " '{\"Solution.java\":\"class\"}', 'all', 1)");
         }
 
         try (Store taken = Store.open(file)) {
-            Submission submission =
-                    taken.submissions()
-                            .find(taken.submissions().owed().getFirst())
-                            .orElseThrow()
-                            .submission();
+            Submission submission = taken.submissions()
+                    .find(taken.submissions().owed().getFirst())
+                    .orElseThrow()
+                    .submission();
             assertThat(submission.files()).isEqualTo(Map.of("Solution.java", "class"));
             assertThat(submission.statedTime()).isEmpty();
         }
@@ -231,14 +227,12 @@ class StoreTest {
     @Test
     void manyWritersOnVirtualThreadsAllGetThrough() throws Exception {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Callable<Integer>> writers =
-                    IntStream.range(0, 200)
-                            .<Callable<Integer>>mapToObj(i ->
-                                    () -> {
-                                        accepted(TWO_SUM, new Scope.All());
-                                        return i;
-                                    })
-                            .toList();
+            List<Callable<Integer>> writers = IntStream.range(0, 200)
+                    .<Callable<Integer>>mapToObj(i -> () -> {
+                        accepted(TWO_SUM, new Scope.All());
+                        return i;
+                    })
+                    .toList();
             for (var written : threads.invokeAll(writers)) {
                 written.get();
             }
@@ -278,8 +272,7 @@ class StoreTest {
 
     @Test
     void homeIsAFolderOfTheUserUnlessNamed() {
-        assertThat(Home.open(Map.of(), directory).directory())
-                .isEqualTo(directory.resolve(".onsite"));
+        assertThat(Home.open(Map.of(), directory).directory()).isEqualTo(directory.resolve(".onsite"));
         assertThat(Home.open(Map.of("ONSITE_HOME", directory.resolve("a/b").toString()), directory))
                 .isEqualTo(new Home(directory.resolve("a/b")));
     }

@@ -23,8 +23,7 @@ class SubmissionHistoryTest {
             store.together(() -> {
                 for (int i = 0; i < 100; i++) {
                     SubmissionId id = SubmissionId.next(Instant.EPOCH, random);
-                    store.submissions()
-                            .accept(Person.LOCAL, id, submission, new Scope.All(), Instant.EPOCH);
+                    store.submissions().accept(Person.LOCAL, id, submission, new Scope.All(), Instant.EPOCH);
                 }
             });
             SubmissionHistory history = store.journal().history();

@@ -24,16 +24,16 @@ class TranscriptsTest {
     private static final Instant NOW = Instant.parse("2026-12-01T10:00:00Z");
     private static final String WORDS = "Something private.";
     private static final List<Span> TIME = List.of(new Span(0, 900));
-    private static final Transcript SAID =
-            new Transcript(
-                    NOW,
-                    Transcript.State.DONE,
-                    TIME,
-                    new Speech(TIME, List.of(new Said(TIME.getFirst(), WORDS))),
-                    TIME,
-                    List.of(5L));
+    private static final Transcript SAID = new Transcript(
+            NOW,
+            Transcript.State.DONE,
+            TIME,
+            new Speech(TIME, List.of(new Said(TIME.getFirst(), WORDS))),
+            TIME,
+            List.of(5L));
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static String export(Store store) throws IOException {
         var out = new ByteArrayOutputStream();

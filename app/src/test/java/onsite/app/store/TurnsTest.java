@@ -15,14 +15,13 @@ class TurnsTest {
         var turns = new Turns();
         var ran = new AtomicBoolean();
         var next = new Thread(() -> turns.inTurn(() -> ran.getAndSet(true)));
-        Turns.Work<Boolean, IOException> first =
-                () -> {
-                    next.start();
-                    while (next.isAlive() && next.getState() != Thread.State.WAITING) {
-                        Thread.onSpinWait();
-                    }
-                    throw new IOException("overtaken: " + ran.get());
-                };
+        Turns.Work<Boolean, IOException> first = () -> {
+            next.start();
+            while (next.isAlive() && next.getState() != Thread.State.WAITING) {
+                Thread.onSpinWait();
+            }
+            throw new IOException("overtaken: " + ran.get());
+        };
 
         assertThatThrownBy(() -> turns.inTurn(first)).hasMessage("overtaken: false");
         next.join();

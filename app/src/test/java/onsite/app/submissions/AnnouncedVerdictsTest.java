@@ -36,14 +36,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// A verdict is known, and its explanation is still to come.
 @Timeout(60)
 class AnnouncedVerdictsTest {
-    private static final Submission SUBMISSION =
-            Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}");
+    private static final Submission SUBMISSION = Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}");
     private static final Judgement VERDICT = Judgements.accepted();
     private static final Judgement EXPLAINED = Judgements.stated(Judgements.confirmed());
 
     private final CompletableFuture<Judgement> explanation = new CompletableFuture<>();
     private final BlockingQueue<SubmissionEvent> heard = new LinkedBlockingQueue<>();
-    @TempDir private Path directory;
+
+    @TempDir
+    private Path directory;
+
     private Store store;
 
     @BeforeEach
@@ -139,8 +141,7 @@ class AnnouncedVerdictsTest {
         try (Submissions killed = announcing(claims)) {
             SubmissionId id = submitted(killed);
             claims.close(); // as the system does when a process ends
-            try (Submissions next =
-                    submissions((submission, scope, progress) -> Judgements.wrong())) {
+            try (Submissions next = submissions((submission, scope, progress) -> Judgements.wrong())) {
                 next.recover();
 
                 assertThat(next.await(id)).contains(VERDICT);
@@ -155,8 +156,7 @@ class AnnouncedVerdictsTest {
     void aSecondServerLeavesTheExplanationToTheFirst() throws Exception {
         try (Submissions first = announcing(claims())) {
             SubmissionId id = submitted(first);
-            try (Submissions second =
-                    submissions((submission, scope, progress) -> Judgements.wrong())) {
+            try (Submissions second = submissions((submission, scope, progress) -> Judgements.wrong())) {
                 second.recover();
             }
             assertThat(stored(id).explained()).isFalse();

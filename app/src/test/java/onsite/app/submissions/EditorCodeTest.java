@@ -9,9 +9,7 @@ import org.junit.jupiter.api.Test;
 class EditorCodeTest {
     @Test
     void filesSurviveBeingJoined() {
-        var files =
-                new TreeMap<>(
-                        Map.of("A.java", "class A {}\n", "B.java", "", "C.java", "\nclass C {}"));
+        var files = new TreeMap<>(Map.of("A.java", "class A {}\n", "B.java", "", "C.java", "\nclass C {}"));
 
         assertThat(EditorCode.files(EditorCode.join(files))).isEqualTo(files);
         assertThat(EditorCode.files("")).isEmpty();

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 class GistTest {
     private static final Scope ALL = new Scope.All();
 
-    private static Judgement judged(
-            Verdict verdict, int passed, Optional<MeasuredComplexity> time) {
+    private static Judgement judged(Verdict verdict, int passed, Optional<MeasuredComplexity> time) {
         return new Judgement(
                 verdict,
                 ExerciseId.of("two-sum"),
@@ -38,35 +37,27 @@ class GistTest {
     void aFollowUpReplacesAllPraise() {
         Judgement fast = accepted(Optional.of(Growth.LINEAR), Optional.empty());
         var open = new Judgement.FollowUp("What if the list is empty?", false, Optional.empty());
-        var judgement =
-                new Judgement(
-                        fast.verdict(),
-                        fast.exercise(),
-                        fast.language(),
-                        64,
-                        64,
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        fast.complexity(),
-                        Timings.NONE,
-                        0,
-                        "",
-                        Optional.of(open));
+        var judgement = new Judgement(
+                fast.verdict(),
+                fast.exercise(),
+                fast.language(),
+                64,
+                64,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                fast.complexity(),
+                Timings.NONE,
+                0,
+                "",
+                Optional.of(open));
 
         assertThat(Gist.of(judgement, ALL)).isEqualTo("Follow-up: What if the list is empty?");
     }
 
     private static Judgement accepted(Optional<Growth> measured, Optional<Double> timesReference) {
-        var time =
-                new MeasuredComplexity(
-                        Growth.LINEAR,
-                        measured,
-                        1,
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        timesReference);
+        var time = new MeasuredComplexity(
+                Growth.LINEAR, measured, 1, List.of(), Optional.empty(), Optional.empty(), timesReference);
         return judged(Verdict.ACCEPTED, 64, Optional.of(time));
     }
 
@@ -76,8 +67,7 @@ class GistTest {
 
         assertThat(Gist.of(fast, ALL)).isEqualTo("About O(n), as fast as expected.");
         assertThat(Gist.isRejectedOrSlow(fast)).isFalse();
-        assertThat(Gist.of(accepted(Optional.empty(), Optional.empty()), ALL))
-                .isEqualTo("All 64 tests passed.");
+        assertThat(Gist.of(accepted(Optional.empty(), Optional.empty()), ALL)).isEqualTo("All 64 tests passed.");
     }
 
     @Test
@@ -100,7 +90,9 @@ class GistTest {
     void rejectedCodeShowsNeitherAZeroNorThatAllTestsPassed() {
         assertThat(Gist.of(judged(Verdict.WRONG_ANSWER, 12, Optional.empty()), ALL))
                 .isEqualTo("12 of 64 tests passed.");
-        assertThat(Gist.of(judged(Verdict.WRONG_ANSWER, 0, Optional.empty()), ALL)).isEmpty();
-        assertThat(Gist.of(judged(Verdict.WRONG_ANSWER, 64, Optional.empty()), ALL)).isEmpty();
+        assertThat(Gist.of(judged(Verdict.WRONG_ANSWER, 0, Optional.empty()), ALL))
+                .isEmpty();
+        assertThat(Gist.of(judged(Verdict.WRONG_ANSWER, 64, Optional.empty()), ALL))
+                .isEmpty();
     }
 }

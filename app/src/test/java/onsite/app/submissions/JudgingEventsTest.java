@@ -12,12 +12,8 @@ import org.junit.jupiter.api.Test;
 class JudgingEventsTest {
     @Test
     void progressThatComesInLeapsIsShownStepByStep() {
-        var judging =
-                new JudgingEvents(
-                        SubmissionId.next(Instant.EPOCH, new Random(1)),
-                        Optional.empty(),
-                        () -> {},
-                        _ -> true);
+        var judging = new JudgingEvents(
+                SubmissionId.next(Instant.EPOCH, new Random(1)), Optional.empty(), () -> {}, _ -> true);
         var heard = new ArrayList<SubmissionEvent>();
         judging.listen(heard::add);
 

@@ -23,17 +23,16 @@ class SharedWorkshopTest {
     @Test
     void nobodyWaitsToHearWhichLanguagesRun(@TempDir Path home) {
         var nobodyOpens = new CountDownLatch(1);
-        try (var shared =
-                new SharedWorkshop(
-                        () -> {
-                            try {
-                                nobodyOpens.await();
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                            throw new IllegalStateException("it can't be opened");
-                        },
-                        new Waiver(() -> new Home(home), Map.of()))) {
+        try (var shared = new SharedWorkshop(
+                () -> {
+                    try {
+                        nobodyOpens.await();
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                    throw new IllegalStateException("it can't be opened");
+                },
+                new Waiver(() -> new Home(home), Map.of()))) {
             shared.open();
             assertThat(Language.values()).allMatch(shared::canRun);
 
@@ -46,12 +45,11 @@ class SharedWorkshopTest {
     @Test
     void aFailureToOpenDoesNotLast(@TempDir Path home) {
         var attempts = new AtomicInteger();
-        try (var shared =
-                new SharedWorkshop(
-                        () -> {
-                            throw new StoreException("attempt " + attempts.incrementAndGet());
-                        },
-                        new Waiver(() -> new Home(home), Map.of()))) {
+        try (var shared = new SharedWorkshop(
+                () -> {
+                    throw new StoreException("attempt " + attempts.incrementAndGet());
+                },
+                new Waiver(() -> new Home(home), Map.of()))) {
             assertThatThrownBy(shared::judge).hasMessage("attempt 1");
             assertThatThrownBy(shared::judge).hasMessage("attempt 2");
         }
@@ -64,12 +62,11 @@ class SharedWorkshopTest {
         heard.start();
         logger.addAppender(heard);
         var unusable = new StoreException("The folder can't be written.");
-        try (var shared =
-                new SharedWorkshop(
-                        () -> {
-                            throw unusable;
-                        },
-                        new Waiver(() -> new Home(home), Map.of()))) {
+        try (var shared = new SharedWorkshop(
+                () -> {
+                    throw unusable;
+                },
+                new Waiver(() -> new Home(home), Map.of()))) {
             assertThatThrownBy(shared::judge).isSameAs(unusable);
             assertThat(heard.list).isEmpty();
         } finally {

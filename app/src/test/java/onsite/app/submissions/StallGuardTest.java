@@ -24,8 +24,7 @@ import onsite.workshop.sandbox.MachineTrouble;
 import org.junit.jupiter.api.Test;
 
 class StallGuardTest {
-    private static final Submission SUBMISSION =
-            Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}");
+    private static final Submission SUBMISSION = Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}");
 
     private final MovedClock clock = new MovedClock();
     private final List<Verdict> announced = new ArrayList<>();
@@ -50,13 +49,11 @@ class StallGuardTest {
 
     @Test
     void aStallAfterTheAnnouncementChangesNothing() throws Exception {
-        Grader late =
-                (submission, scope, progress) -> {
-                    Judgement judgement =
-                            smooth(TIME_LIMIT_EXCEEDED).grade(submission, scope, progress);
-                    clock.pass(Duration.ofMinutes(1));
-                    return judgement;
-                };
+        Grader late = (submission, scope, progress) -> {
+            Judgement judgement = smooth(TIME_LIMIT_EXCEEDED).grade(submission, scope, progress);
+            clock.pass(Duration.ofMinutes(1));
+            return judgement;
+        };
 
         assertThat(judge(late)).isEqualTo(TIME_LIMIT_EXCEEDED);
     }
@@ -76,8 +73,7 @@ class StallGuardTest {
 
     @Test
     void troubleWithTheMachineGetsOneMoreTry() throws Exception {
-        Grader troubled =
-                (code, _, _) -> Judgement.error(code, MachineTrouble.RESOURCES.sentence(), "");
+        Grader troubled = (code, _, _) -> Judgement.error(code, MachineTrouble.RESOURCES.sentence(), "");
 
         assertThat(judge(troubled, smooth(ACCEPTED))).isEqualTo(ACCEPTED);
         assertThat(judge(troubled, troubled)).isEqualTo(Verdict.JUDGE_ERROR);
@@ -86,16 +82,14 @@ class StallGuardTest {
     /// Expects exactly these tries.
     private Verdict judge(Grader... tries) throws InterruptedException {
         Deque<Grader> left = new ArrayDeque<>(List.of(tries));
-        var listener =
-                new Progress() {
-                    @Override
-                    public void explaining(Judgement verdict) {
-                        announced.add(verdict.verdict());
-                    }
-                };
+        var listener = new Progress() {
+            @Override
+            public void explaining(Judgement verdict) {
+                announced.add(verdict.verdict());
+            }
+        };
         Grader each = (code, scope, progress) -> left.remove().grade(code, scope, progress);
-        Judgement judgement =
-                new StallGuard(each, clock).grade(SUBMISSION, new Scope.All(), listener);
+        Judgement judgement = new StallGuard(each, clock).grade(SUBMISSION, new Scope.All(), listener);
         assertThat(left).isEmpty();
         return judgement.verdict();
     }
@@ -109,21 +103,20 @@ class StallGuardTest {
 
     private static Grader smooth(Verdict verdict) {
         return (submission, scope, progress) -> {
-            var judgement =
-                    new Judgement(
-                            verdict,
-                            submission.exercise(),
-                            submission.language(),
-                            verdict == ACCEPTED ? 1 : 0,
-                            1,
-                            Optional.of(Judgement.Failure.of("it failed", Optional.empty()))
-                                    .filter(_ -> verdict != ACCEPTED),
-                            List.of(),
-                            List.of(),
-                            Optional.empty(),
-                            Judgement.Timings.NONE,
-                            0,
-                            "");
+            var judgement = new Judgement(
+                    verdict,
+                    submission.exercise(),
+                    submission.language(),
+                    verdict == ACCEPTED ? 1 : 0,
+                    1,
+                    Optional.of(Judgement.Failure.of("it failed", Optional.empty()))
+                            .filter(_ -> verdict != ACCEPTED),
+                    List.of(),
+                    List.of(),
+                    Optional.empty(),
+                    Judgement.Timings.NONE,
+                    0,
+                    "");
             progress.explaining(judgement);
             return judgement;
         };

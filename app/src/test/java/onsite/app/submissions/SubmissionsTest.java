@@ -65,10 +65,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class SubmissionsTest {
     private static final Instant NOON = Instant.parse("2026-11-24T12:00:00Z");
-    private static final Submission SUBMISSION =
-            Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}");
+    private static final Submission SUBMISSION = Submission.of(new Slug("two-sum"), Language.JAVA, "class Solution {}");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final Random random = new Random(7);
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private Store store;
@@ -147,23 +148,18 @@ class SubmissionsTest {
             gate.begun.await();
             List<SubmissionEvent> heard = new ArrayList<>();
             var end = new CompletableFuture<SubmissionEvent>();
-            submissions.listen(
-                    id,
-                    event -> {
-                        heard.add(event);
-                        if (event.last()) {
-                            end.complete(event);
-                        }
-                    });
+            submissions.listen(id, event -> {
+                heard.add(event);
+                if (event.last()) {
+                    end.complete(event);
+                }
+            });
             gate.verdict.complete(Judgements.accepted());
             end.join();
 
             assertThat(heard)
                     .containsExactly(
-                            new Queued(1),
-                            new Compiling(),
-                            new Running(2, 3),
-                            new Judged(Judgements.accepted()));
+                            new Queued(1), new Compiling(), new Running(2, 3), new Judged(Judgements.accepted()));
         }
     }
 
@@ -176,7 +172,8 @@ class SubmissionsTest {
             submissions.listen(id, heard::add);
 
             assertThat(heard.getLast()).isEqualTo(new Judged(Judgements.wrong()));
-            assertThat(submissions.listen(new SubmissionId("0".repeat(26)), heard::add)).isEmpty();
+            assertThat(submissions.listen(new SubmissionId("0".repeat(26)), heard::add))
+                    .isEmpty();
         }
     }
 
@@ -185,13 +182,11 @@ class SubmissionsTest {
         var gate = new Gate();
         try (var submissions = submissions(gate.judge())) {
             SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
-            submissions.listen(
-                    id,
-                    event -> {
-                        if (event.last()) {
-                            throw new IllegalStateException("the connection is gone");
-                        }
-                    });
+            submissions.listen(id, event -> {
+                if (event.last()) {
+                    throw new IllegalStateException("the connection is gone");
+                }
+            });
             gate.verdict.complete(Judgements.accepted());
 
             assertThat(submissions.await(id)).contains(Judgements.accepted());
@@ -201,10 +196,9 @@ class SubmissionsTest {
     @Test
     void whatWasLeftUnjudgedIsJudgedAtTheNextStart() {
         SubmissionId id;
-        try (var broken =
-                submissions((submission, scope, progress) -> {
-                    throw new IllegalStateException("out of order");
-                })) {
+        try (var broken = submissions((submission, scope, progress) -> {
+            throw new IllegalStateException("out of order");
+        })) {
             id = broken.submit(Person.LOCAL, SUBMISSION, new Scope.All());
             assertThat(broken.await(id)).isEmpty();
         }
@@ -247,8 +241,7 @@ class SubmissionsTest {
         }
 
         @Override
-        public Judgement grade(Submission submission, Scope scope, Progress progress)
-                throws InterruptedException {
+        public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
             String source = submission.files().values().iterator().next();
             steps.add(source + " begins");
             latch(begun, source).countDown();
@@ -280,7 +273,8 @@ class SubmissionsTest {
             Turnstile.latch(turnstile.begun, "new").await();
             Turnstile.latch(turnstile.open, "old 1").countDown();
             assertThat(submissions.await(left.getFirst())).isPresent();
-            List.of("old 2", "old 3").forEach(s -> Turnstile.latch(turnstile.open, s).countDown());
+            List.of("old 2", "old 3")
+                    .forEach(s -> Turnstile.latch(turnstile.open, s).countDown());
             Turnstile.latch(turnstile.open, "new").countDown();
             assertThat(submissions.await(live)).isPresent();
             Turnstile.latch(turnstile.begun, "old 3").await();
@@ -303,11 +297,10 @@ class SubmissionsTest {
         IntStream.range(0, 20).forEach(_ -> left());
         var begun = new CountDownLatch(6);
         var verdict = new CompletableFuture<Judgement>();
-        try (var submissions =
-                submissions((submission, scope, progress) -> {
-                    begun.countDown();
-                    return verdict.join();
-                })) {
+        try (var submissions = submissions((submission, scope, progress) -> {
+            begun.countDown();
+            return verdict.join();
+        })) {
             submissions.recoverEvery(Duration.ofHours(1));
             begun.await();
 
@@ -343,8 +336,7 @@ class SubmissionsTest {
                     .read(new ByteArrayInputStream(export.toByteArray()), "backup.json");
             store.close();
             store = other;
-            try (var submissions =
-                    submissions((submission, scope, progress) -> Judgements.accepted())) {
+            try (var submissions = submissions((submission, scope, progress) -> Judgements.accepted())) {
                 submissions.recover();
                 assertThat(submissions.awaited(id)).isFalse();
                 assertThat(submissions.await(id)).isEmpty();
@@ -359,16 +351,15 @@ class SubmissionsTest {
     void closingPostponesWhatDoesNotEnd() {
         var begun = new CountDownLatch(1);
         List<SubmissionEvent> heard = new ArrayList<>();
-        var submissions =
-                submissions((submission, scope, progress) -> {
-                    begun.countDown();
-                    try {
-                        new CountDownLatch(1).await();
-                    } catch (InterruptedException e) {
-                        throw new IllegalStateException(e);
-                    }
-                    return Judgements.accepted();
-                });
+        var submissions = submissions((submission, scope, progress) -> {
+            begun.countDown();
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+            return Judgements.accepted();
+        });
         SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
         submissions.listen(id, heard::add);
         submissions.close();
@@ -386,13 +377,12 @@ class SubmissionsTest {
     void whatArrivesWhileOnsiteShutsDownIsJudgedAtTheNextStart() {
         Grader judge = (submission, scope, progress) -> Judgements.accepted();
         var ending = new AtomicReference<Submissions>();
-        Submissions submissions =
-                submissions(
-                        judge,
-                        () -> { // asked for between admitting a submission and storing it
-                            ending.get().close();
-                            return 7;
-                        });
+        Submissions submissions = submissions(
+                judge,
+                () -> { // asked for between admitting a submission and storing it
+                    ending.get().close();
+                    return 7;
+                });
         ending.set(submissions);
 
         SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
@@ -411,8 +401,7 @@ class SubmissionsTest {
         try (Submissions first = submissions(gate.judge())) {
             SubmissionId id = first.submit(Person.LOCAL, SUBMISSION, new Scope.All());
             gate.begun.await();
-            try (Submissions second =
-                    submissions((submission, scope, progress) -> Judgements.wrong())) {
+            try (Submissions second = submissions((submission, scope, progress) -> Judgements.wrong())) {
                 second.recover();
                 assertThat(second.await(abandoned)).contains(Judgements.wrong());
                 assertThat(second.await(id)).isEmpty();
@@ -428,11 +417,10 @@ class SubmissionsTest {
         var takenOver = new CompletableFuture<Submission>();
         Claims claims = claims();
         try (Submissions killed = submissions(gate.judge(), new Random(2), claims);
-                Submissions living =
-                        submissions((submission, scope, progress) -> {
-                            takenOver.complete(submission);
-                            return Judgements.wrong();
-                        })) {
+                Submissions living = submissions((submission, scope, progress) -> {
+                    takenOver.complete(submission);
+                    return Judgements.wrong();
+                })) {
             living.recoverEvery(Duration.ofMillis(1));
             killed.submit(Person.LOCAL, SUBMISSION, new Scope.All());
             gate.begun.await();
@@ -446,12 +434,12 @@ class SubmissionsTest {
     @Test
     void recoveryJudgesNothingTwice() {
         List<String> judged = Collections.synchronizedList(new ArrayList<>());
-        Grader judge =
-                (submission, scope, progress) -> {
-                    judged.add(submission.files().values().iterator().next());
-                    return Judgements.accepted();
-                };
-        List<String> sources = IntStream.range(0, 50).mapToObj(i -> "class A" + i + " {}").toList();
+        Grader judge = (submission, scope, progress) -> {
+            judged.add(submission.files().values().iterator().next());
+            return Judgements.accepted();
+        };
+        List<String> sources =
+                IntStream.range(0, 50).mapToObj(i -> "class A" + i + " {}").toList();
         try (Submissions first = submissions(judge, new Random(1));
                 Submissions second = submissions(judge, new Random(2))) {
             first.recoverEvery(Duration.ofMillis(1));
@@ -475,12 +463,11 @@ class SubmissionsTest {
                 Store small = Store.open(disk.folder().resolve("onsite.db"))) {
             store.close();
             store = small;
-            try (Submissions submissions =
-                    submissions((submission, scope, progress) -> {
-                        judged.incrementAndGet();
-                        filled(disk);
-                        return large;
-                    })) {
+            try (Submissions submissions = submissions((submission, scope, progress) -> {
+                judged.incrementAndGet();
+                filled(disk);
+                return large;
+            })) {
                 SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
                 assertThat(submissions.await(id)).isEmpty();
                 assertThat(submissions.awaited(id)).isTrue();
@@ -505,8 +492,7 @@ class SubmissionsTest {
 
     @Test
     void nothingIsKeptOfAProblemThatThereIsNot() {
-        try (var submissions =
-                submissions((submission, scope, progress) -> Judgements.accepted())) {
+        try (var submissions = submissions((submission, scope, progress) -> Judgements.accepted())) {
             var unknown = Submission.of(new Slug("no-such"), Language.JAVA, "class Solution {}");
 
             assertThatThrownBy(() -> submissions.submit(Person.LOCAL, unknown, new Scope.All()))
@@ -518,16 +504,15 @@ class SubmissionsTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true"})
-    void theNextSubmissionAbandonsAMeasurementUnlessItIsAwaitedOrScored(
-            boolean isAwaited, boolean isScored) throws Exception {
+    void theNextSubmissionAbandonsAMeasurementUnlessItIsAwaitedOrScored(boolean isAwaited, boolean isScored)
+            throws Exception {
         var announced = new LinkedBlockingQueue<Progress>();
         var measured = new CompletableFuture<Judgement>();
-        Grader judge =
-                (submission, scope, progress) -> {
-                    progress.explaining(Judgements.accepted());
-                    announced.add(progress);
-                    return measured.join();
-                };
+        Grader judge = (submission, scope, progress) -> {
+            progress.explaining(Judgements.accepted());
+            announced.add(progress);
+            return measured.join();
+        };
         try (var submissions = submissions(judge)) {
             try {
                 SubmissionId id = submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All());
@@ -558,29 +543,26 @@ class SubmissionsTest {
         var random = new Random(1);
         Instant at = Instant.parse("2026-11-24T12:00:00Z");
         var ids = List.of(SubmissionId.next(at, random), SubmissionId.next(at, random));
-        ids.forEach(id ->
-                store.submissions().accept(Person.LOCAL, id, SUBMISSION, new Scope.All(), at));
-        var body = JsonNodeFactory.instance.objectNode().put("submission", ids.getFirst().text());
-        store.journal()
-                .sessions()
-                .append(SessionId.next(random), SessionLog.Kind.SUBMITTED, body, at);
+        ids.forEach(id -> store.submissions().accept(Person.LOCAL, id, SUBMISSION, new Scope.All(), at));
+        var body = JsonNodeFactory.instance
+                .objectNode()
+                .put("submission", ids.getFirst().text());
+        store.journal().sessions().append(SessionId.next(random), SessionLog.Kind.SUBMITTED, body, at);
 
         assertThat(ids).map(store.submissions()::isOfRound).containsExactly(true, false);
     }
 
     @Test
     void verdictsAreCounted() {
-        try (var submissions =
-                submissions((submission, scope, progress) -> Judgements.accepted())) {
+        try (var submissions = submissions((submission, scope, progress) -> Judgements.accepted())) {
             submissions.await(submissions.submit(Person.LOCAL, SUBMISSION, new Scope.All()));
             submissions.await(submissions.submit(Person.LOCAL, SUBMISSION, new Scope.Samples()));
         }
-        assertThat(
-                        registry.get("onsite.verdicts")
-                                .tag("verdict", "AC")
-                                .tag("language", "java")
-                                .counter()
-                                .count())
+        assertThat(registry.get("onsite.verdicts")
+                        .tag("verdict", "AC")
+                        .tag("language", "java")
+                        .counter()
+                        .count())
                 .isEqualTo(2);
         assertThat(registry.get("onsite.judge.queue.length").gauge().value()).isZero();
         assertThat(registry.get("onsite.judge.queue.wait").timer().count()).isEqualTo(2);

@@ -18,42 +18,36 @@ import onsite.exercise.Verdict;
 import org.junit.jupiter.api.Test;
 
 class VerdictOnlyTest {
-    private static final Submission SUBMISSION =
-            new Submission(
-                    ExerciseId.of("two-sum"),
-                    Language.PYTHON,
-                    new TreeMap<>(Map.of("solution.py", "pass")),
-                    Optional.empty());
+    private static final Submission SUBMISSION = new Submission(
+            ExerciseId.of("two-sum"), Language.PYTHON, new TreeMap<>(Map.of("solution.py", "pass")), Optional.empty());
 
-    private static final Judgement ACCEPTED =
-            new Judgement(
-                    Verdict.ACCEPTED,
-                    SUBMISSION.exercise(),
-                    SUBMISSION.language(),
-                    1,
-                    1,
-                    Optional.empty(),
-                    List.of(),
-                    List.of(),
-                    Optional.empty(),
-                    Judgement.Timings.NONE,
-                    0,
-                    "none");
+    private static final Judgement ACCEPTED = new Judgement(
+            Verdict.ACCEPTED,
+            SUBMISSION.exercise(),
+            SUBMISSION.language(),
+            1,
+            1,
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Judgement.Timings.NONE,
+            0,
+            "none");
 
     private final List<String> steps = new ArrayList<>();
 
-    private final Progress progress =
-            new Progress() {
-                @Override
-                public void compiling() {
-                    steps.add("compiling");
-                }
+    private final Progress progress = new Progress() {
+        @Override
+        public void compiling() {
+            steps.add("compiling");
+        }
 
-                @Override
-                public void explaining(Judgement verdict) {
-                    steps.add("announced");
-                }
-            };
+        @Override
+        public void explaining(Judgement verdict) {
+            steps.add("announced");
+        }
+    };
 
     private Judgement grade(Grader grader) throws InterruptedException {
         return new VerdictOnly(grader).grade(SUBMISSION, new Scope.All(), progress);
@@ -61,19 +55,18 @@ class VerdictOnlyTest {
 
     @Test
     void theGraderStopsAtItsVerdictAndCleansUp() throws Exception {
-        Judgement judgement =
-                grade((_, _, told) -> {
-                    try {
-                        told.compiling();
-                        told.explaining(ACCEPTED);
-                        steps.add("explained");
-                    } catch (RuntimeException e) {
-                        steps.add("judge error");
-                    } finally {
-                        steps.add("closed");
-                    }
-                    return ACCEPTED;
-                });
+        Judgement judgement = grade((_, _, told) -> {
+            try {
+                told.compiling();
+                told.explaining(ACCEPTED);
+                steps.add("explained");
+            } catch (RuntimeException e) {
+                steps.add("judge error");
+            } finally {
+                steps.add("closed");
+            }
+            return ACCEPTED;
+        });
 
         assertThat(judgement).isEqualTo(ACCEPTED);
         assertThat(steps).containsExactly("compiling", "closed");

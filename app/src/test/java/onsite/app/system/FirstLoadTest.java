@@ -18,7 +18,9 @@ class FirstLoadTest {
         }
         assertThat(first.isFound()).isTrue();
         assertThat(first.rate()).isEqualTo(found);
-        assertThat(first.rate() % LiveView.RATE_STEP).as("the slider can show it").isZero();
+        assertThat(first.rate() % LiveView.RATE_STEP)
+                .as("the slider can show it")
+                .isZero();
         assertThat(first.isLowered()).isEqualTo(capacity < 100);
     }
 }

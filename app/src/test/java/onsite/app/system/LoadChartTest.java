@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 class LoadChartTest {
     @Test
     void oneVerySlowSecondEndsAboveTheScale() {
-        var samples =
-                new ArrayList<>(
-                        Collections.nCopies(20, new Sample(new Load.Second(100, 0, 1, 3), "")));
+        var samples = new ArrayList<>(Collections.nCopies(20, new Sample(new Load.Second(100, 0, 1, 3), "")));
         samples.add(new Sample(new Load.Second(100, 0, 1, 900), ""));
         LoadChart chart = LoadChart.of(samples, 100, 700, 280);
 

@@ -11,8 +11,7 @@ import onsite.simulation.run.Simulation;
 import org.junit.jupiter.api.Test;
 
 class RunFindingsTest {
-    private static final String SLOW_PAYMENTS =
-            """
+    private static final String SLOW_PAYMENTS = """
             requests:
               orders: {rate: 400/s, objective: {p99: 300ms}}
               payments: {rate: 40/s}
@@ -29,15 +28,13 @@ class RunFindingsTest {
     }
 
     private static Run run(int rate, String api, String other) {
-        return run(
-                """
+        return run("""
                 load: {rate: %d/s}
                 objective: {p99: 300ms, errors: 0.5%%}
                 components:
                   api: {kind: service, machines: 1, %s}
                   other: {%s}
-                """
-                        .formatted(rate, api, other));
+                """.formatted(rate, api, other));
     }
 
     private static String findings(Run run) {
@@ -51,9 +48,7 @@ class RunFindingsTest {
     /// 30 servers of 20 ms serve 1,500 requests a second.
     @Test
     void partsBehindABalancerAreOnlyFullTogether() {
-        Run run =
-                run(
-                        """
+        Run run = run("""
                         load: {rate: 600/s}
                         components:
                           api: {kind: service, machines: 2, balance: [{to: big}, {to: small}]}
@@ -61,8 +56,7 @@ class RunFindingsTest {
                           small: {servers: 6, service: exponential 20ms}
                         """);
         assertThat(findings(run))
-                .matches(
-                        "big and small fill up first: together, .* would max out at 2\\.[456] times the load\\.");
+                .matches("big and small fill up first: together, .* would max out at 2\\.[456] times the load\\.");
     }
 
     @Test
@@ -76,7 +70,8 @@ class RunFindingsTest {
 
     @Test
     void callsThatOutlastTheRunStillMissTheObjective() {
-        assertThat(run(40, "calls: [other]", "servers: 9000, service: constant 60s").misses())
+        assertThat(run(40, "calls: [other]", "servers: 9000, service: constant 60s")
+                        .misses())
                 .isNotEmpty();
     }
 
@@ -85,22 +80,13 @@ class RunFindingsTest {
         assertThat(findings(run(200, "calls: [other]", "servers: 1000, service: constant 400ms")))
                 .endsWith("Slow requests spend the most time at other: 400 ms a call on average.")
                 .doesNotContain("Bottleneck");
-        assertThat(
-                        findings(
-                                run(
-                                        20,
-                                        "calls: [{to: other, times: 30}]",
-                                        "servers: 100, service: constant 20ms")))
+        assertThat(findings(run(20, "calls: [{to: other, times: 30}]", "servers: 100, service: constant 20ms")))
                 .endsWith("at other: 30 calls in a row, at 20 ms each on average.");
     }
 
     @Test
     void aTightTimeoutIsNamedAndLoosened() {
-        Run run =
-                run(
-                        400,
-                        "calls: [{to: other, timeout: 30ms}]",
-                        "servers: 24, service: exponential 20ms");
+        Run run = run(400, "calls: [{to: other, timeout: 30ms}]", "servers: 24, service: exponential 20ms");
         assertThat(findings(run))
                 .containsPattern("2\\d.*% of the calls to other took longer than their timeout")
                 .doesNotContain("Bottleneck");
@@ -109,9 +95,7 @@ class RunFindingsTest {
 
     @Test
     void requestsThatFailedAreNotCalledFinished() {
-        Run run =
-                run(
-                        """
+        Run run = run("""
                         load: {rate: 100/s, timeout: 5s}
                         components:
                           api: {servers: 5, service: constant 10ms}
@@ -122,9 +106,7 @@ class RunFindingsTest {
 
     @Test
     void aLostPartThatNobodyNeedsIsNoBottleneck() {
-        Run run =
-                run(
-                        """
+        Run run = run("""
                         load: {rate: 100/s}
                         components:
                           api: {kind: service, machines: 1, calls: [{to: ads, timeout: 50ms, required: false}]}
@@ -136,12 +118,7 @@ class RunFindingsTest {
 
     @Test
     void aFlakyPartGetsRetries() {
-        assertThat(
-                        changes(
-                                run(
-                                        300,
-                                        "calls: [other]",
-                                        "servers: 100, service: constant 40ms, errors: 3%")))
+        assertThat(changes(run(300, "calls: [other]", "servers: 100, service: constant 40ms, errors: 3%")))
                 .containsExactly("retries: 2 for calls to other, if they're safe to repeat");
     }
 
@@ -156,11 +133,8 @@ class RunFindingsTest {
     @Test
     void adviceLeavesRoomEvenIfAShortRunGetsByWithout() {
         for (int seed = 1; seed <= 5; seed++) {
-            Run run =
-                    run(
-                            40,
-                            "calls: [{to: other, wait: false}]",
-                            "kind: worker, machines: 2, service: exponential 400ms");
+            Run run = run(
+                    40, "calls: [{to: other, wait: false}]", "kind: worker, machines: 2, service: exponential 400ms");
             assertThat(changes(Simulation.run(run.architecture().withSeed(seed))))
                     .containsExactly("other: 20 servers instead of 8");
         }
@@ -168,9 +142,7 @@ class RunFindingsTest {
 
     @Test
     void oneServerIsSingular() {
-        Run run =
-                run(
-                        """
+        Run run = run("""
                         load: {rate: 100/s}
                         budget: $400
                         components:

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulateCommandTest {
-    private static final String DESIGN =
-            """
+    private static final String DESIGN = """
             load: {rate: 900/s, arrivals: poisson}
             run: {warmup: 1s, duration: 20s, seed: 1}
             components:
@@ -36,7 +35,8 @@ class SimulateCommandTest {
             entry: api
             """;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Ran simulate(String design, String... options) throws IOException {
         Path file = Files.writeString(folder.resolve("design.yaml"), design);
@@ -44,13 +44,7 @@ class SimulateCommandTest {
         words.addAll(List.of(options));
         words.add(file.toString());
         return Ran.of(
-                Map.of(),
-                folder,
-                folder,
-                Optional.empty(),
-                Clock.systemUTC(),
-                _ -> 0,
-                words.toArray(String[]::new));
+                Map.of(), folder, folder, Optional.empty(), Clock.systemUTC(), _ -> 0, words.toArray(String[]::new));
     }
 
     @Test
@@ -61,18 +55,11 @@ class SimulateCommandTest {
         assertThat(ran.out()).hasLineCount(1);
         assertThat(all.path("throughput").asDouble()).isBetween(850.0, 950.0);
         assertThat(all.path("errorRate").asDouble()).isZero();
-        assertThat(all.path("latencySeconds").fieldNames())
-                .toIterable()
-                .startsWith("mean", "p50", "p95", "p99");
+        assertThat(all.path("latencySeconds").fieldNames()).toIterable().startsWith("mean", "p50", "p95", "p99");
         JsonNode api = all.path("components").path("api");
         assertThat(api.fieldNames())
                 .toIterable()
-                .containsExactly(
-                        "utilization",
-                        "meanWaitSeconds",
-                        "meanSojournSeconds",
-                        "rejected",
-                        "theory");
+                .containsExactly("utilization", "meanWaitSeconds", "meanSojournSeconds", "rejected", "theory");
         assertThat(api.path("theory").path("meanWaitSeconds").asDouble()).isBetween(6e-3, 7e-3);
         assertThat(all.path("components").path("db").path("theory").isNull()).isTrue();
         assertThat(ran.exit()).isZero();
@@ -82,22 +69,20 @@ class SimulateCommandTest {
     void verdictComesFirstAndFits() throws IOException {
         Ran ran = simulate(DESIGN.replace("900/s", "600/s"));
         assertThat(ran.out()).startsWith("Keeps up with the load\napi fills up first: it's 6");
-        assertThat(ran.out().lines())
-                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(Terminal.WIDTH));
+        assertThat(ran.out().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(Terminal.WIDTH));
         assertThat(ran.exit()).isZero();
     }
 
     @Test
     void explanationNamesAChangeThatWorks() throws IOException {
-        String design =
-                """
+        String design = """
                 objective: {p99: 500ms}
                 budget: $5000
                 events: [{at: 5s, component: cache, set: {hits: 0}}]
                 """
-                        + DESIGN.replace("db:    {servers: 4,", "db: {kind: database, servers: 32,")
-                                .replace("lognormal 25ms 1.0", "exponential 50ms, queue: 300")
-                                .replace("10,", "20,");
+                + DESIGN.replace("db:    {servers: 4,", "db: {kind: database, servers: 32,")
+                        .replace("lognormal 25ms 1.0", "exponential 50ms, queue: 300")
+                        .replace("10,", "20,");
         Ran ran = simulate(design, "--explain");
         assertThat(ran.out())
                 .startsWith("Objective missed\nFrom 0:05 to 0:20, ")
@@ -137,8 +122,7 @@ class SimulateCommandTest {
 
     @Test
     void aRunThatStopsInTheWarmUpSaysSo() throws IOException {
-        String design =
-                """
+        String design = """
                 load: {rate: 100000/s}
                 entry: a
                 components:
@@ -174,7 +158,8 @@ class SimulateCommandTest {
 
     @Test
     void millisecondsWithADotThatMayMarkThousandsAreAQuestion() throws IOException {
-        assertThat(simulate(DESIGN.replace("exponential 10ms", "exponential 1.500ms")).err())
+        assertThat(simulate(DESIGN.replace("exponential 10ms", "exponential 1.500ms"))
+                        .err())
                 .contains("Does 1.500 mean 1,500 or 1.5?");
     }
 

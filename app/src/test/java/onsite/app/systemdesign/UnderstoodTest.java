@@ -33,9 +33,7 @@ class UnderstoodTest {
     }
 
     private static Interviewing after(Act... acts) {
-        Stream<Act> all =
-                Stream.concat(
-                        Stream.of(act(Act.Kind.BEGIN, Map.of("level", "senior"))), Stream.of(acts));
+        Stream<Act> all = Stream.concat(Stream.of(act(Act.Kind.BEGIN, Map.of("level", "senior"))), Stream.of(acts));
         return new Interviewing(SHORTENER, all.toList(), UnderstoodTest::noRun);
     }
 
@@ -44,10 +42,7 @@ class UnderstoodTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     Before I start: who uses this, and roughly how many links get created per day? | links
                     What's the read to write ratio? | clicks
                     Do links ever expire, or do we keep them forever? | retention
@@ -68,15 +63,11 @@ class UnderstoodTest {
                     What's our budget? | budget
                     """)
     void questionsInPeoplesOwnWords(String text, String facts) {
-        assertThat(Understood.fields(TestModels.WORDS_ALONE, text, after()))
-                .containsEntry("facts", facts);
+        assertThat(Understood.fields(TestModels.WORDS_ALONE, text, after())).containsEntry("facts", facts);
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     How many DAUs do we have? | people
                     How many users are there, and how often do they post? | people posts
                     Do we need to rank posts, or is it chronological? | order
@@ -89,20 +80,13 @@ class UnderstoodTest {
                     What's our budget? | budget
                     """)
     void questionsAboutTheFeed(String text, String facts) {
-        var feed =
-                new Interviewing(
-                        named("news-feed"),
-                        List.of(act(Act.Kind.BEGIN, Map.of("level", "senior"))),
-                        UnderstoodTest::noRun);
-        assertThat(Understood.fields(TestModels.WORDS_ALONE, text, feed))
-                .containsEntry("facts", facts);
+        var feed = new Interviewing(
+                named("news-feed"), List.of(act(Act.Kind.BEGIN, Map.of("level", "senior"))), UnderstoodTest::noRun);
+        assertThat(Understood.fields(TestModels.WORDS_ALONE, text, feed)).containsEntry("facts", facts);
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     url-shortener | Should short codes be unguessable? | guessing
                     url-shortener | Can click counts be eventually consistent, or do they need to be exact? | counts
                     url-shortener | Do we need to block malicious or spam URLs? | abuse
@@ -136,42 +120,28 @@ class UnderstoodTest {
                     news-feed | Do we have celebrities with millions of followers? | followers
                     """)
     void questionsAboutAnySystem(String system, String text, String facts) {
-        var now =
-                new Interviewing(
-                        named(system),
-                        List.of(act(Act.Kind.BEGIN, Map.of("level", "senior"))),
-                        UnderstoodTest::noRun);
-        assertThat(Understood.fields(TestModels.WORDS_ALONE, text, now))
-                .containsEntry("facts", facts);
+        var now = new Interviewing(
+                named(system), List.of(act(Act.Kind.BEGIN, Map.of("level", "senior"))), UnderstoodTest::noRun);
+        assertThat(Understood.fields(TestModels.WORDS_ALONE, text, now)).containsEntry("facts", facts);
     }
 
     @Test
     void readReplicasAreNoStandbyCache() {
         Interviewing dive = after(act(Act.Kind.GO, Map.of("step", "deep-dive")));
-        String text =
-                "All redirects hit the database, 7000/s, and it can only do about 3200/s so most"
-                        + " fail. I'd add read replicas and coalesce requests.";
+        String text = "All redirects hit the database, 7000/s, and it can only do about 3200/s so most"
+                + " fail. I'd add read replicas and coalesce requests.";
         assertThat(Understood.fields(TestModels.WORDS_ALONE, text, dive).get("reply"))
                 .startsWith("How many connections");
     }
 
     @Test
     void aCopyOfAllKeysIsNotTakenForNegativeCaching() {
-        var dive =
-                new Interviewing(
-                        named("rate-limiter"),
-                        List.of(
-                                act(
-                                        Act.Kind.BEGIN,
-                                        Map.of(
-                                                "drawing",
-                                                "components: {}",
-                                                "dive",
-                                                "unknown-keys"))),
-                        UnderstoodTest::noRun);
-        String text =
-                "Keep all 7,500 valid keys and their plans in memory on each limiter, refreshed in"
-                        + " the background, and reject any key that is not in that copy.";
+        var dive = new Interviewing(
+                named("rate-limiter"),
+                List.of(act(Act.Kind.BEGIN, Map.of("drawing", "components: {}", "dive", "unknown-keys"))),
+                UnderstoodTest::noRun);
+        String text = "Keep all 7,500 valid keys and their plans in memory on each limiter, refreshed in"
+                + " the background, and reject any key that is not in that copy.";
         assertThat(Understood.fields(TestModels.WORDS_ALONE, text, dive).get("reply"))
                 .startsWith("How does a new customer");
     }

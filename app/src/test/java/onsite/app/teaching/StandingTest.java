@@ -22,10 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// verdict.
 class StandingTest {
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     no runs                             | ''                              | NOTHING | ''
                     passing the samples solves nothing  | 0:ac                            | WORKING | ''
                     two failures                        | 0:WA 1:WA                       | WORKING | ''
@@ -56,8 +53,7 @@ class StandingTest {
                 .filter(word -> !word.isEmpty())
                 .map(word -> {
                     int colon = word.indexOf(':');
-                    Instant at =
-                            Instant.ofEpochSecond(60 * Long.parseLong(word.substring(0, colon)));
+                    Instant at = Instant.ofEpochSecond(60 * Long.parseLong(word.substring(0, colon)));
                     String code = word.substring(colon + 1);
                     String upper = code.toUpperCase(Locale.ROOT);
                     Optional<Verdict> verdict = Verdict.ofCode(upper);

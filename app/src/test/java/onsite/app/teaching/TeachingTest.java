@@ -50,8 +50,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// A group's server on PostgreSQL, whose clock stands still.
 @Tag("slow")
 class TeachingTest {
-    private static final Instant NOW =
-            LocalDateTime.parse("2027-01-12T12:00").atZone(ZoneId.systemDefault()).toInstant();
+    private static final Instant NOW = LocalDateTime.parse("2027-01-12T12:00")
+            .atZone(ZoneId.systemDefault())
+            .toInstant();
     private static final LocalDate TODAY = LocalDate.ofInstant(NOW, ZoneId.systemDefault());
     private static final String DUE = TODAY.plusDays(30).toString();
     private static final String PRIVATE = "what only its author may read";
@@ -79,9 +80,7 @@ class TeachingTest {
 
     @BeforeEach
     void emptyTheGroup() {
-        assignments
-                .dueSince(LocalDate.EPOCH)
-                .forEach(old -> assignments.setWithdrawn(old.n(), true));
+        assignments.dueSince(LocalDate.EPOCH).forEach(old -> assignments.setWithdrawn(old.n(), true));
         store.members().all().stream()
                 .filter(member -> !member.name().equals("Mara"))
                 .forEach(member -> store.members().remove(member.person()));
@@ -108,8 +107,7 @@ class TeachingTest {
                 .contains("1 done, 2 stuck, nothing yet from 1")
                 .contains("Stuck with Wrong Answer: Émile and Zoe");
         assertThat(page.body()).doesNotContain(PRIVATE, "Ben", "Dana", "Anagram");
-        assertThat(text(zoe.get("/assignments")))
-                .contains("Two Sum Stuck: Wrong Answer on “twins”", "Nothing yet");
+        assertThat(text(zoe.get("/assignments"))).contains("Two Sum Stuck: Wrong Answer on “twins”", "Nothing yet");
     }
 
     @Test
@@ -180,16 +178,14 @@ class TeachingTest {
             fail(each.getKey(), "two-sum", 3);
             finish(each.getKey(), "drill:every-other-customer");
             each.getValue().form("/assignments/" + plan + "/plan", Map.of());
-            each.getValue()
-                    .form("/mocks", Map.of("company", "startups", "level", "senior", "seed", "7"));
+            each.getValue().form("/mocks", Map.of("company", "startups", "level", "senior", "seed", "7"));
         }
         assertThat(text(teacher.get("/teaching"))).isEqualTo(before);
         assertThat(assignments.shared().people()).containsExactly(person("Ada"));
 
         answer(refusing, "yes");
         assertThat(text(teacher.get("/teaching")))
-                .contains(
-                        "Ada and Refusing", "1 done, nothing yet from 1", "1 person uses this plan")
+                .contains("Ada and Refusing", "1 done, nothing yet from 1", "1 person uses this plan")
                 .contains("1 working on it, nothing yet from 1 person.");
         answer(refusing, "no");
         assertThat(text(teacher.get("/teaching"))).isEqualTo(before);
@@ -208,7 +204,8 @@ class TeachingTest {
         answer(ada, "no");
         assertThat(text(ada.get("/today"))).contains("1 exercise").doesNotContain(question);
 
-        assertThat(ada.form("/teaching/" + n + "/withdraw", Map.of()).statusCode()).isEqualTo(403);
+        assertThat(ada.form("/teaching/" + n + "/withdraw", Map.of()).statusCode())
+                .isEqualTo(403);
         assertThat(ada.get("/teaching").statusCode()).isEqualTo(403);
         teacher.form("/teaching/" + n + "/withdraw", Map.of());
         assertThat(text(ada.get("/today"))).doesNotContain("1 exercise");
@@ -227,8 +224,7 @@ class TeachingTest {
         fail("Ada", "lab:unique-ids", 2);
         run("Ada", "two-sum", Verdict.ACCEPTED, new Scope.Samples(), later());
         finish("Ada", "two-sum");
-        assertThat(text(teacher.get("/teaching")))
-                .contains("1 working on it Two Sum 1 working on it");
+        assertThat(text(teacher.get("/teaching"))).contains("1 working on it Two Sum 1 working on it");
         submit("Ada", "lab:unique-ids", Verdict.ACCEPTED);
         assertThat(text(teacher.get("/teaching"))).contains("1 done Two Sum 1 working on it");
     }
@@ -263,10 +259,7 @@ class TeachingTest {
 
     @Test
     void anAssignedPlanReplacesAnotherOnlyAfterAsking() throws Exception {
-        String path =
-                "/assignments/"
-                        + assign("plan", Map.of("company", "google", "hours", "2"))
-                        + "/plan";
+        String path = "/assignments/" + assign("plan", Map.of("company", "google", "hours", "2")) + "/plan";
         assertThat(location(sharing("Ben").form(path, Map.of("seen", "")))).isEqualTo("/today");
         assertThat(target("Ben").minutesADay()).isEqualTo(120);
 
@@ -291,9 +284,7 @@ class TeachingTest {
         assertThat(target("Ada").minutesADay()).isEqualTo(60);
         assertThat(target("Ada").languages()).containsExactly(Language.GO);
         assertThat(text(teacher.get("/teaching"))).contains("2 people use this plan");
-        assertThat(text(ada.get("/today")))
-                .contains("days to Google")
-                .doesNotContain("Use this plan");
+        assertThat(text(ada.get("/today"))).contains("days to Google").doesNotContain("Use this plan");
     }
 
     @Test
@@ -302,11 +293,7 @@ class TeachingTest {
         ApiClient ada = sharing("Ada");
         ada.form("/mocks", Map.of("company", "startups", "level", "senior", "seed", "8"));
         assertThat(text(teacher.get("/teaching"))).contains("Nothing yet from 1 person.");
-        String path =
-                location(
-                        ada.form(
-                                "/mocks",
-                                Map.of("company", "startups", "level", "senior", "seed", "7")));
+        String path = location(ada.form("/mocks", Map.of("company", "startups", "level", "senior", "seed", "7")));
         assertThat(ada.get("/today").body()).contains("href=\"" + path + "\">Continue");
         String round = "";
         for (int n = 1; n <= loop(path).loop().rounds().size(); n++) {
@@ -322,13 +309,10 @@ class TeachingTest {
 
     @Test
     void aRefusedFormSaysWhyAndKeepsWhatWasEntered() throws Exception {
-        HttpResponse<String> past =
-                teacher.form(
-                        "/teaching/list",
-                        Map.of("title", "Week 3", "due", "2026-01-05", "exercise", "problem:trie"));
+        HttpResponse<String> past = teacher.form(
+                "/teaching/list", Map.of("title", "Week 3", "due", "2026-01-05", "exercise", "problem:trie"));
         assertThat(past.statusCode()).isEqualTo(422);
-        assertThat(past.body())
-                .contains("2026-01-05 is in the past", "Week 3", "value=\"problem:trie\" checked");
+        assertThat(past.body()).contains("2026-01-05 is in the past", "Week 3", "value=\"problem:trie\" checked");
         Map.of(
                         "list", "Choose a list, or check exercises",
                         "plan", "Enter the hours per day",
@@ -390,11 +374,9 @@ class TeachingTest {
         for (String exercise : exercises) {
             body.append("&exercise=").append(ExerciseId.of(exercise).text());
         }
-        return assigned(
-                teacher.send(
-                        teacher.to("/teaching/list")
-                                .POST(BodyPublishers.ofString(body.toString()))
-                                .header("Content-Type", "application/x-www-form-urlencoded")));
+        return assigned(teacher.send(teacher.to("/teaching/list")
+                .POST(BodyPublishers.ofString(body.toString()))
+                .header("Content-Type", "application/x-www-form-urlencoded")));
     }
 
     private static long assign(String type, Map<String, String> more) throws Exception {
@@ -441,8 +423,7 @@ class TeachingTest {
     }
 
     private Done finish(String name, String exercise) {
-        Done done =
-                Done.rated(ExerciseId.of(exercise), Rating.AGAIN, Duration.ofMinutes(9), later());
+        Done done = Done.rated(ExerciseId.of(exercise), Rating.AGAIN, Duration.ofMinutes(9), later());
         journal(name).done().add(done);
         return done;
     }
@@ -460,34 +441,28 @@ class TeachingTest {
     private void run(String name, String exercise, Verdict verdict, Scope scope, Instant at) {
         ExerciseId id = ExerciseId.of(exercise);
         var submission =
-                new Submission(
-                        id,
-                        Language.JAVA,
-                        new TreeMap<>(Map.of("Solution.java", PRIVATE)),
-                        Optional.empty());
-        var failure =
-                new Judgement.Failure(
-                        "twins",
-                        Optional.of("[[3,3],6]"),
-                        Optional.of("[0,1]"),
-                        Optional.of(PRIVATE),
-                        Optional.empty(),
-                        PRIVATE,
-                        Optional.empty());
-        var judgement =
-                new Judgement(
-                        verdict,
-                        id,
-                        Language.JAVA,
-                        0,
-                        0,
-                        Optional.of(failure).filter(_ -> verdict != Verdict.ACCEPTED),
-                        List.of(),
-                        List.of(),
-                        Optional.empty(),
-                        Judgement.Timings.NONE,
-                        0,
-                        "");
+                new Submission(id, Language.JAVA, new TreeMap<>(Map.of("Solution.java", PRIVATE)), Optional.empty());
+        var failure = new Judgement.Failure(
+                "twins",
+                Optional.of("[[3,3],6]"),
+                Optional.of("[0,1]"),
+                Optional.of(PRIVATE),
+                Optional.empty(),
+                PRIVATE,
+                Optional.empty());
+        var judgement = new Judgement(
+                verdict,
+                id,
+                Language.JAVA,
+                0,
+                0,
+                Optional.of(failure).filter(_ -> verdict != Verdict.ACCEPTED),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Judgement.Timings.NONE,
+                0,
+                "");
         SubmissionId run = SubmissionId.next(at, random);
         Person person = person(name);
         store.together(() -> {

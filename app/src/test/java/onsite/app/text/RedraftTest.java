@@ -12,7 +12,8 @@ class RedraftTest {
     @Test
     void differentWordsMergeAndTheSameWordConflicts() {
         var random = new Random(1);
-        List<String> words = IntStream.range(0, 12).mapToObj(i -> "$" + i + ".5K").toList();
+        List<String> words =
+                IntStream.range(0, 12).mapToObj(i -> "$" + i + ".5K").toList();
         String draft = String.join(" ", words);
         for (int i = 0; i < 300; i++) {
             int mine = random.nextInt(words.size());
@@ -20,12 +21,8 @@ class RedraftTest {
             List<String> edited = with(words, mine, "$99.5K");
             String both = String.join(" ", with(edited, theirs, "$77.5K"));
 
-            assertThat(
-                            Redraft.merge(
-                                            draft,
-                                            String.join(" ", edited),
-                                            String.join(" ", with(words, theirs, "$77.5K")))
-                                    .orElse(""))
+            assertThat(Redraft.merge(draft, String.join(" ", edited), String.join(" ", with(words, theirs, "$77.5K")))
+                            .orElse(""))
                     .isEqualTo(mine == theirs ? "" : both);
         }
     }

@@ -19,9 +19,7 @@ class OrderTableTest {
 
     private static List<String> threads(Step... steps) {
         var order = new Interleaving("", List.of(), List.of(steps), List.of(), null);
-        return OrderTable.of(order, "Wrong output", "close returns before task A runs.")
-                .columns()
-                .stream()
+        return OrderTable.of(order, "Wrong output", "close returns before task A runs.").columns().stream()
                 .map(OrderTable.Column::thread)
                 .toList();
     }

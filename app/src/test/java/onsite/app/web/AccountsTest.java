@@ -16,13 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AccountsTest {
-    private static final InetSocketAddress SERVER =
-            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 7373);
-    private static final InetSocketAddress CLIENT =
-            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0xB000);
+    private static final InetSocketAddress SERVER = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 7373);
+    private static final InetSocketAddress CLIENT = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0xB000);
     private static final String MAPPED = "0000000000000000FFFF0000";
 
-    @TempDir private Path tables;
+    @TempDir
+    private Path tables;
 
     private static String row(String local, String remote, int uid, int inode) {
         return "  12: %s %s 01 00000000:00000000 00:00000000 00000000 %5d        0 %d 1 0 20 4"
@@ -73,17 +72,16 @@ class AccountsTest {
             String hex = "%04X".formatted(port);
             int uid = 1 + random.nextInt(Integer.MAX_VALUE - 1);
             String own = row(one + hex, one + "1CCD", uid, 1 + random.nextInt(99_999));
-            var rows =
-                    new ArrayList<>(
-                            List.of(
-                                    row(one + "1CCD", one + hex, 0, 7),
-                                    row(two + hex, one + "1CCD", 0, 8),
-                                    row(one + hex, one + "1CCE", 0, 9),
-                                    row(one + hex, one + "1CCD", 0, 0),
-                                    own.substring(0, random.nextInt(own.indexOf("        0 ")))));
+            var rows = new ArrayList<>(List.of(
+                    row(one + "1CCD", one + hex, 0, 7),
+                    row(two + hex, one + "1CCD", 0, 8),
+                    row(one + hex, one + "1CCE", 0, 9),
+                    row(one + hex, one + "1CCD", 0, 0),
+                    own.substring(0, random.nextInt(own.indexOf("        0 ")))));
             var client = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
             with(wide ? "tcp" : "tcp6", List.of());
-            assertThat(with(wide ? "tcp6" : "tcp", rows).connecting(client, SERVER)).isEmpty();
+            assertThat(with(wide ? "tcp6" : "tcp", rows).connecting(client, SERVER))
+                    .isEmpty();
 
             rows.add(own);
             Collections.shuffle(rows, random);

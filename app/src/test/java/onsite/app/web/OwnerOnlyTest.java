@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class OwnerOnlyTest {
     private final SecureRandom random = new SecureRandom();
-    @TempDir private Path folder;
+
+    @TempDir
+    private Path folder;
 
     private AccessToken token() {
         return AccessToken.of(new Home(folder), random);
@@ -37,25 +39,15 @@ class OwnerOnlyTest {
         var request = HttpRequest.newBuilder(URI.create(address));
         try (var client = HttpClient.newHttpClient()) {
             return client.send(
-                    (headers.length == 0 ? request : request.headers(headers)).build(),
-                    BodyHandlers.ofString());
+                    (headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
         }
     }
 
     /// The status line that an account gets.
     private static String as(int account, int port, String request, String... headers) {
-        String head =
-                request + " HTTP/1.1\r\nHost: localhost\r\n" + String.join("", headers) + "\r\n";
+        String head = request + " HTTP/1.1\r\nHost: localhost\r\n" + String.join("", headers) + "\r\n";
         String client = "exec 3<>/dev/tcp/127.0.0.1/$0; printf %s \"$1\" >&3; head -n 1 <&3";
-        return Programs.outputOf(
-                        List.of(
-                                "setpriv",
-                                "--reuid=" + account,
-                                "bash",
-                                "-pc",
-                                client,
-                                "" + port,
-                                head))
+        return Programs.outputOf(List.of("setpriv", "--reuid=" + account, "bash", "-pc", client, "" + port, head))
                 .orElseThrow();
     }
 
@@ -67,27 +59,24 @@ class OwnerOnlyTest {
                 Programs.outputOf(List.of("setpriv", "--reuid=65534", "true")).isPresent(),
                 "only root can act as another account");
         var served = new AtomicInteger();
-        Routes notes =
-                routes -> {
-                    routes.get("/notes", _ -> served.incrementAndGet());
-                    routes.post("/notes", _ -> served.incrementAndGet());
-                    routes.ws("/live", _ -> {});
-                };
-        String upgrade =
-                """
+        Routes notes = routes -> {
+            routes.get("/notes", _ -> served.incrementAndGet());
+            routes.post("/notes", _ -> served.incrementAndGet());
+            routes.ws("/live", _ -> {});
+        };
+        String upgrade = """
                 Connection: Upgrade\r
                 Upgrade: websocket\r
                 Sec-WebSocket-Version: 13\r
                 Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
                 """;
-        try (var server =
-                WebServer.start(
-                        0,
-                        new Site(List.of(notes), (_, _) -> {}),
-                        Optional.empty(),
-                        new Guard(random),
-                        token(),
-                        new SimpleMeterRegistry())) {
+        try (var server = WebServer.start(
+                0,
+                new Site(List.of(notes), (_, _) -> {}),
+                Optional.empty(),
+                new Guard(random),
+                token(),
+                new SimpleMeterRegistry())) {
             int port = server.port();
             for (String request : List.of("GET /notes", "POST /notes", "GET /nothing")) {
                 assertThat(as(65534, port, request)).contains(" 401 ");
@@ -106,13 +95,11 @@ class OwnerOnlyTest {
     @Test
     void whereAccountsAreUnknownTheTokenBecomesACookie() throws Exception {
         var door = new OwnerOnly(token(), new Accounts(folder));
-        Javalin server =
-                Javalin.create(
-                                config -> {
-                                    config.jetty.modifyServer(jetty -> jetty.setHandler(door));
-                                    config.routes.get("/", context -> context.result("your notes"));
-                                })
-                        .start("127.0.0.1", 0);
+        Javalin server = Javalin.create(config -> {
+                    config.jetty.modifyServer(jetty -> jetty.setHandler(door));
+                    config.routes.get("/", context -> context.result("your notes"));
+                })
+                .start("127.0.0.1", 0);
         try {
             String address = WebServer.address(server.port());
             assertThat(get(address, "Accept", "text/html").body()).contains("./onsite address");

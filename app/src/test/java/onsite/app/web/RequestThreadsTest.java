@@ -27,8 +27,7 @@ class RequestThreadsTest {
 
     @Test
     void aGroupsRequestsRunOnPlatformThreads() throws Exception {
-        try (var web =
-                WebServer.startForGroup("127.0.0.1", 0, site, Optional.empty(), guard, registry)) {
+        try (var web = WebServer.startForGroup("127.0.0.1", 0, site, Optional.empty(), guard, registry)) {
             assertThat(new ApiClient(web.address(), Map.of()).get("/virtual").body())
                     .isEqualTo("false");
         }

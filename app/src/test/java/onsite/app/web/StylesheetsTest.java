@@ -28,11 +28,10 @@ class StylesheetsTest {
 
     /// Where code names classes: in an attribute, in a string of nothing but names, or as the
     /// constant of an enum, whose id is its name in lower case.
-    private static final List<Pattern> USES =
-            List.of(
-                    Pattern.compile("class=\\\\?[\"']((?:\\$\\{[^}]*}|[^\"'])*+)"),
-                    Pattern.compile("(?<!\\w=)[\"`]( ?[a-z][a-z0-9 -]{0,40})(?=[\"`$])"),
-                    Pattern.compile("(?m)(?:^ +|, )([A-Z][A-Z_]+)(?=[(,;]|$)"));
+    private static final List<Pattern> USES = List.of(
+            Pattern.compile("class=\\\\?[\"']((?:\\$\\{[^}]*}|[^\"'])*+)"),
+            Pattern.compile("(?<!\\w=)[\"`]( ?[a-z][a-z0-9 -]{0,40})(?=[\"`$])"),
+            Pattern.compile("(?m)(?:^ +|, )([A-Z][A-Z_]+)(?=[(,;]|$)"));
 
     private static List<Path> files(String... endings) throws IOException {
         try (Stream<Path> all = Files.walk(SOURCES)) {
@@ -59,9 +58,7 @@ class StylesheetsTest {
                 .flatMap(selectors -> found(CLASS, selectors))
                 .distinct()
                 .filter(name -> !FOREIGN.matcher(name).matches() && !used.contains(name))
-                .filter(name ->
-                        !used.contains(name.substring(0, name.indexOf('-') + 1))
-                                || !name.contains("-"))
+                .filter(name -> !used.contains(name.substring(0, name.indexOf('-') + 1)) || !name.contains("-"))
                 .toList();
     }
 
@@ -74,8 +71,7 @@ class StylesheetsTest {
         List<String> unused = new ArrayList<>();
         List<Path> sheets = files(".css");
         for (Path sheet : sheets) {
-            unused(Files.readString(sheet), used)
-                    .forEach(name -> unused.add(sheet.getFileName() + ": ." + name));
+            unused(Files.readString(sheet), used).forEach(name -> unused.add(sheet.getFileName() + ": ." + name));
         }
 
         assertThat(sheets).isNotEmpty();
@@ -86,10 +82,7 @@ class StylesheetsTest {
     void aWordInASentenceOrAnIdIsNoUse() {
         Set<String> used = used("<p id=\"lost\" class=\"lead v-${code}\">All is gone.</p>");
 
-        assertThat(
-                        unused(
-                                ".lead, .v-ac { gap: 0.5em; } @media print { p.gone > .lost { top: 0; } }",
-                                used))
+        assertThat(unused(".lead, .v-ac { gap: 0.5em; } @media print { p.gone > .lost { top: 0; } }", used))
                 .containsExactly("gone", "lost");
     }
 }

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EditionTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private String edition(String root, String file, String text) throws IOException {
         Path path = folder.resolve(root).resolve(file);

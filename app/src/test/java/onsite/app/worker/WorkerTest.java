@@ -53,7 +53,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("slow")
 class WorkerTest {
-    @TempDir Path content;
+    @TempDir
+    Path content;
 
     private final String url = Databases.newPostgreSql();
     private final Store store = Store.open(url);
@@ -70,13 +71,12 @@ class WorkerTest {
         }
     }
 
-    private final Grader waiting =
-            (submission, _, progress) -> {
-                String source = submission.files().values().iterator().next();
-                var run = new Run(source, progress, new LinkedBlockingQueue<>());
-                runs.add(run);
-                return run.result().take();
-            };
+    private final Grader waiting = (submission, _, progress) -> {
+        String source = submission.files().values().iterator().next();
+        var run = new Run(source, progress, new LinkedBlockingQueue<>());
+        runs.add(run);
+        return run.result().take();
+    };
 
     @BeforeEach
     void start() {
@@ -96,15 +96,14 @@ class WorkerTest {
     }
 
     private Submissions server(String edition) {
-        return keep(
-                Submissions.ofGroup(
-                        _ -> Optional.of(waiting),
-                        () -> true,
-                        store,
-                        edition,
-                        new JudgingMetrics(new SimpleMeterRegistry()),
-                        Clock.systemUTC(),
-                        new SecureRandom()));
+        return keep(Submissions.ofGroup(
+                _ -> Optional.of(waiting),
+                () -> true,
+                store,
+                edition,
+                new JudgingMetrics(new SimpleMeterRegistry()),
+                Clock.systemUTC(),
+                new SecureRandom()));
     }
 
     private Worker worker() {
@@ -112,25 +111,16 @@ class WorkerTest {
     }
 
     private Worker worker(Store own, Grader grader) {
-        return keep(
-                new Worker(
-                                own,
-                                _ -> Optional.of(grader),
-                                Edition.of(content),
-                                Set.of(Language.JAVA),
-                                1,
-                                clock)
-                        .start());
+        return keep(new Worker(own, _ -> Optional.of(grader), Edition.of(content), Set.of(Language.JAVA), 1, clock)
+                .start());
     }
 
     private SubmissionId submit(Person person, String source) {
         return submit(server, person, Language.JAVA, source);
     }
 
-    private static SubmissionId submit(
-            Submissions to, Person person, Language language, String source) {
-        return to.submit(
-                person, Submission.of(new Slug("two-sum"), language, source), new Scope.All());
+    private static SubmissionId submit(Submissions to, Person person, Language language, String source) {
+        return to.submit(person, Submission.of(new Slug("two-sum"), language, source), new Scope.All());
     }
 
     private Verdict verdict(SubmissionId id) {
@@ -150,8 +140,7 @@ class WorkerTest {
         }
     }
 
-    private static <T> T next(BlockingQueue<SubmissionEvent> heard, Class<T> type)
-            throws InterruptedException {
+    private static <T> T next(BlockingQueue<SubmissionEvent> heard, Class<T> type) throws InterruptedException {
         SubmissionEvent event = heard.take();
         return type.isInstance(event) ? type.cast(event) : next(heard, type);
     }
@@ -166,8 +155,7 @@ class WorkerTest {
         next(heard, SubmissionEvent.Compiling.class);
 
         run.progress().tested(3, 9);
-        assertThat(next(heard, SubmissionEvent.Running.class))
-                .isEqualTo(new SubmissionEvent.Running(3, 9));
+        assertThat(next(heard, SubmissionEvent.Running.class)).isEqualTo(new SubmissionEvent.Running(3, 9));
         run.progress().explaining(Judgements.wrong("so far"));
         assertThat(next(heard, SubmissionEvent.Explaining.class).verdict().failure())
                 .isEqualTo(Judgements.wrong("so far").failure());
@@ -198,8 +186,7 @@ class WorkerTest {
         submit(ben, "Ben 2");
         second.end(Judgements.accepted());
 
-        assertThat(List.of(accept(), accept(), accept(), accept()))
-                .containsExactly("Ben 1", "Ada 3", "Ben 2", "Ada 4");
+        assertThat(List.of(accept(), accept(), accept(), accept())).containsExactly("Ben 1", "Ada 3", "Ben 2", "Ada 4");
     }
 
     @Test
@@ -255,14 +242,12 @@ class WorkerTest {
         SubmissionId id = submit(ada, "judged twice");
         store.jobs().announce(id, Judgements.wrong(), Instant.EPOCH);
         var tries = new AtomicInteger();
-        worker(
-                store,
-                (_, _, _) -> {
-                    if (tries.incrementAndGet() == 1) {
-                        throw new IllegalStateException("a grader's bug, on purpose");
-                    }
-                    return Judgements.accepted();
-                });
+        worker(store, (_, _, _) -> {
+            if (tries.incrementAndGet() == 1) {
+                throw new IllegalStateException("a grader's bug, on purpose");
+            }
+            return Judgements.accepted();
+        });
 
         assertThat(verdict(id)).isEqualTo(Verdict.WRONG_ANSWER);
         assertThat(tries).hasValue(2);
@@ -288,16 +273,11 @@ class WorkerTest {
         SubmissionId id = submit(ada, "patient");
         Run run = runs.take();
         var last = new CompletableFuture<SubmissionEvent>();
-        server.listen(
-                id, event -> Optional.of(event).filter(it -> it.last()).ifPresent(last::complete));
+        server.listen(id, event -> Optional.of(event).filter(it -> it.last()).ifPresent(last::complete));
         String name = url.replaceAll(".*/|\\?.*", "");
         String other = url.replace("/" + name + "?", "/postgres?");
         sql(other, "alter database " + name + " allow_connections false");
-        sql(
-                other,
-                "select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = '"
-                        + name
-                        + "'");
+        sql(other, "select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = '" + name + "'");
 
         run.end(Judgements.accepted());
         assertThatThrownBy(() -> submit(ben, "refused")).isInstanceOf(DatabaseDown.class);
@@ -322,8 +302,7 @@ class WorkerTest {
 
         assertThat(verdict(id)).isEqualTo(Verdict.ACCEPTED);
         for (String table : List.of("people", "entries", "drafts", "members", "tickets")) {
-            assertThatThrownBy(() -> sql(limited, "select * from " + table))
-                    .hasMessageContaining("permission denied");
+            assertThatThrownBy(() -> sql(limited, "select * from " + table)).hasMessageContaining("permission denied");
         }
     }
 

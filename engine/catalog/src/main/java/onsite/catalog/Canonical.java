@@ -57,7 +57,7 @@ final class Canonical {
         var text = new StringBuilder("[");
         switch (signature) {
             case Signature.Function(Method method, Signature.Answer answer) ->
-                    appendArguments(text, method.parameters(), input, 0);
+                appendArguments(text, method.parameters(), input, 0);
             case Signature.ClassOf type -> {
                 text.append('[');
                 appendArguments(text, type.constructor(), input.get(0), 0);
@@ -88,8 +88,7 @@ final class Canonical {
     }
 
     /// @param skipped leading elements of the list that are no arguments
-    private static void appendArguments(
-            StringBuilder text, List<Parameter> parameters, JsonNode list, int skipped) {
+    private static void appendArguments(StringBuilder text, List<Parameter> parameters, JsonNode list, int skipped) {
         for (int i = 0; i < parameters.size(); i++) {
             if (i > 0) {
                 text.append(',');

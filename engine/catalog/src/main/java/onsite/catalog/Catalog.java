@@ -19,8 +19,7 @@ import onsite.exercise.Slug;
 /// @param problems those without a mistake
 /// @param guide what is said about the problems as a whole, as far as it is there and right
 /// @param diagnostics sorted by file and line
-public record Catalog(
-        SortedMap<Slug, Problem> problems, Guide guide, List<Diagnostic> diagnostics) {
+public record Catalog(SortedMap<Slug, Problem> problems, Guide guide, List<Diagnostic> diagnostics) {
     static final String PROBLEMS = "problems";
 
     public Catalog {
@@ -68,21 +67,16 @@ public record Catalog(
             Folder folder = content.folder(PROBLEMS);
             List<String> names = folder.names();
             // Most of a start of the program: read on all cores, and told in the order of names.
-            List<Reading> readings =
-                    names.parallelStream()
-                            .map(name -> read(folder, name, shown.resolve(name)))
-                            .toList();
+            List<Reading> readings = names.parallelStream()
+                    .map(name -> read(folder, name, shown.resolve(name)))
+                    .toList();
             for (Reading reading : readings) {
                 reading.problem().ifPresent(problem -> problems.put(problem.slug(), problem));
-                reading.diagnostics()
-                        .forEach(d -> diagnostics.add(d.file(), d.line(), d.message()));
+                reading.diagnostics().forEach(d -> diagnostics.add(d.file(), d.line(), d.message()));
             }
-            guide =
-                    GuideFiles.read(
-                            content, problems, names, file -> diagnostics.in(Path.of(file)));
+            guide = GuideFiles.read(content, problems, names, file -> diagnostics.in(Path.of(file)));
         } catch (UnreadableException e) {
-            diagnostics.add(
-                    shown, 0, "no problems are read from " + contentRoot + ": " + e.sentence());
+            diagnostics.add(shown, 0, "no problems are read from " + contentRoot + ": " + e.sentence());
         }
         return new Catalog(problems, guide, diagnostics.all());
     }
@@ -91,8 +85,7 @@ public record Catalog(
         try {
             return new PackageReader(folder.folder(name).path(), shown).read();
         } catch (UnreadableException e) {
-            return new Reading(
-                    Optional.empty(), List.of(new Diagnostic(shown, e.line(), e.sentence())));
+            return new Reading(Optional.empty(), List.of(new Diagnostic(shown, e.line(), e.sentence())));
         }
     }
 }

@@ -32,49 +32,42 @@ final class CheckerField {
             case "unordered" -> Optional.of(new Checker.Unordered());
             case "any-valid" -> Optional.of(new Checker.AnyValid());
             default -> {
-                value.mistake(
-                        Wording.quoted(text.get())
-                                + " is not a checker: write exact, unordered, any-valid or {tolerance: 1e-6}"
-                                + Wording.suggestion(text.get(), WORDS));
+                value.mistake(Wording.quoted(text.get())
+                        + " is not a checker: write exact, unordered, any-valid or {tolerance: 1e-6}"
+                        + Wording.suggestion(text.get(), WORDS));
                 yield Optional.empty();
             }
         };
     }
 
     private static Optional<Checker> tolerance(YamlValue value) {
-        Optional<YamlValue> field =
-                value.entries(List.of("tolerance")).map(entries -> entries.get("tolerance"));
+        Optional<YamlValue> field = value.entries(List.of("tolerance")).map(entries -> entries.get("tolerance"));
         if (field.isEmpty()) {
             value.mistake("tolerance is missing: write tolerance: 1e-6");
         }
         return field.flatMap(number ->
-                number.text()
-                        .flatMap(text -> number.built(() -> new Checker.Tolerance(parsed(text)))));
+                number.text().flatMap(text -> number.built(() -> new Checker.Tolerance(parsed(text)))));
     }
 
     private static double parsed(String text) {
         if (!NUMBER.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    Wording.quoted(text)
-                            + " is not a tolerance: write a number between 0 and 1, like 1e-6");
+                    Wording.quoted(text) + " is not a tolerance: write a number between 0 and 1, like 1e-6");
         }
         return Double.parseDouble(text);
     }
 
     private static boolean suits(YamlValue value, Checker checker, Signature signature) {
-        String reason =
-                switch (checker) {
-                    case Checker.Exact exact -> "";
-                    case Checker.AnyValid anyValid -> "";
-                    case Checker.Unordered unordered ->
-                            isList(signature)
-                                    ? ""
-                                    : "unordered needs a function that answers an array or a list: write exact or any-valid";
-                    case Checker.Tolerance tolerance ->
-                            hasDouble(signature)
-                                    ? ""
-                                    : "a tolerance needs an answer with double in it: write exact";
-                };
+        String reason = switch (checker) {
+            case Checker.Exact exact -> "";
+            case Checker.AnyValid anyValid -> "";
+            case Checker.Unordered unordered ->
+                isList(signature)
+                        ? ""
+                        : "unordered needs a function that answers an array or a list: write exact or any-valid";
+            case Checker.Tolerance tolerance ->
+                hasDouble(signature) ? "" : "a tolerance needs an answer with double in it: write exact";
+        };
         if (!reason.isEmpty()) {
             value.mistake(reason);
         }
@@ -83,15 +76,14 @@ final class CheckerField {
 
     private static boolean isList(Signature signature) {
         return signature instanceof Signature.Function function
-                && (function.answerType() instanceof Type.ArrayOf
-                        || function.answerType() instanceof Type.ListOf);
+                && (function.answerType() instanceof Type.ArrayOf || function.answerType() instanceof Type.ListOf);
     }
 
     private static boolean hasDouble(Signature signature) {
         return switch (signature) {
             case Signature.Function function -> hasDouble(function.answerType());
             case Signature.ClassOf type ->
-                    type.methods().stream().map(Method::result).anyMatch(CheckerField::hasDouble);
+                type.methods().stream().map(Method::result).anyMatch(CheckerField::hasDouble);
         };
     }
 

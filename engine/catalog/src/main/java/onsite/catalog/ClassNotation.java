@@ -53,12 +53,11 @@ final class ClassNotation {
                 throw new NotationException(line, expectedCalls());
             }
             for (int i = 0; i < names.size(); i++) {
-                List<Raw> values =
-                        arguments
-                                .get(i)
-                                .valueStream()
-                                .map(v -> new Raw(v.toString(), line))
-                                .toList();
+                List<Raw> values = arguments
+                        .get(i)
+                        .valueStream()
+                        .map(v -> new Raw(v.toString(), line))
+                        .toList();
                 calls.add(new Call(ours(names.get(i).asText()), values, Optional.empty(), line));
             }
         }
@@ -67,12 +66,11 @@ final class ClassNotation {
 
     private JsonNode list(NotationCursor cursor) {
         int line = cursor.line();
-        JsonNode list =
-                (cursor.atEnd()
-                                ? Optional.<JsonNode>empty()
-                                : Json.read(cursor.value("the list of calls", false).text()))
-                        .filter(JsonNode::isArray)
-                        .orElseThrow(() -> new NotationException(line, expectedCalls()));
+        JsonNode list = (cursor.atEnd()
+                        ? Optional.<JsonNode>empty()
+                        : Json.read(cursor.value("the list of calls", false).text()))
+                .filter(JsonNode::isArray)
+                .orElseThrow(() -> new NotationException(line, expectedCalls()));
         cursor.skipSeparator();
         return list;
     }
@@ -127,15 +125,10 @@ final class ClassNotation {
         if (type == Type.Nothing.VOID) {
             return NullNode.getInstance();
         }
-        Raw raw =
-                call.result()
-                        .orElseThrow(() ->
-                                new NotationException(
-                                        call.line(),
-                                        call.name()
-                                                + " has no result: write = "
-                                                + Sample.literal(type)
-                                                + " after the call"));
+        Raw raw = call.result()
+                .orElseThrow(() -> new NotationException(
+                        call.line(),
+                        call.name() + " has no result: write = " + Sample.literal(type) + " after the call"));
         return NotationValue.read("the result of " + call.name(), type, raw);
     }
 
@@ -148,8 +141,7 @@ final class ClassNotation {
             cursor.skipBlank();
         }
         if (calls.isEmpty()) {
-            throw new NotationException(
-                    1, "there is no call: begin with " + form(type.name(), type.constructor()));
+            throw new NotationException(1, "there is no call: begin with " + form(type.name(), type.constructor()));
         }
         return calls;
     }
@@ -160,8 +152,7 @@ final class ClassNotation {
         String name = cursor.word().orElse("");
         cursor.skipSpaces();
         if (name.isEmpty() || !cursor.take('(')) {
-            throw new NotationException(
-                    line, expectedCalls() + ", but found " + Wording.shortened(rest));
+            throw new NotationException(line, expectedCalls() + ", but found " + Wording.shortened(rest));
         }
         List<Raw> arguments = arguments(cursor, name);
         cursor.skipSpaces();
@@ -179,8 +170,7 @@ final class ClassNotation {
         cursor.skipBlank();
         while (!cursor.take(')')) {
             if (cursor.atEnd()) {
-                throw new NotationException(
-                        cursor.line(), "the call of " + name + " has no closing parenthesis");
+                throw new NotationException(cursor.line(), "the call of " + name + " has no closing parenthesis");
             }
             arguments.add(cursor.value("argument " + (arguments.size() + 1) + " of " + name, true));
             cursor.skipBlank();
@@ -207,13 +197,13 @@ final class ClassNotation {
             if (call.arguments().size() != parameters.size()) {
                 throw new NotationException(
                         call.line(),
-                        Values.wrongCount(call.name(), parameters, call.arguments().size()));
+                        Values.wrongCount(
+                                call.name(), parameters, call.arguments().size()));
             }
             for (int i = 0; i < parameters.size(); i++) {
                 Parameter parameter = parameters.get(i);
-                written.add(
-                        NotationValue.read(
-                                parameter.name(), parameter.type(), call.arguments().get(i)));
+                written.add(NotationValue.read(
+                        parameter.name(), parameter.type(), call.arguments().get(i)));
             }
         }
         return input;
@@ -233,21 +223,22 @@ final class ClassNotation {
     private Method method(Call call) {
         List<String> names = type.methods().stream().map(Method::name).toList();
         return type.method(call.name())
-                .orElseThrow(() ->
-                        new NotationException(
-                                call.line(),
-                                type.name()
-                                        + " has no method "
-                                        + Wording.quoted(call.name())
-                                        + ": write "
-                                        + String.join(", ", names)
-                                        + Wording.suggestion(call.name(), names)));
+                .orElseThrow(() -> new NotationException(
+                        call.line(),
+                        type.name()
+                                + " has no method "
+                                + Wording.quoted(call.name())
+                                + ": write "
+                                + String.join(", ", names)
+                                + Wording.suggestion(call.name(), names)));
     }
 
     private static String form(String name, List<Parameter> parameters) {
         return name
                 + "("
-                + String.join(", ", parameters.stream().map(p -> Sample.literal(p.type())).toList())
+                + String.join(
+                        ", ",
+                        parameters.stream().map(p -> Sample.literal(p.type())).toList())
                 + ")";
     }
 
@@ -269,11 +260,7 @@ final class ClassNotation {
     }
 
     private static void appendCall(
-            StringBuilder text,
-            String name,
-            List<Parameter> parameters,
-            JsonNode list,
-            int skipped) {
+            StringBuilder text, String name, List<Parameter> parameters, JsonNode list, int skipped) {
         text.append(name).append('(');
         for (int i = 0; i < parameters.size(); i++) {
             text.append(i > 0 ? ", " : "");

@@ -53,8 +53,7 @@ record CutInput(List<String> elements, String last) {
     String named(List<Parameter> parameters) {
         var lines = new ArrayList<String>();
         for (int i = 0; i < parameters.size(); i++) {
-            String value =
-                    i < elements.size() ? elements.get(i) : i == elements.size() ? last : MARK;
+            String value = i < elements.size() ? elements.get(i) : i == elements.size() ? last : MARK;
             lines.add(parameters.get(i).name() + " = " + value);
         }
         return String.join("\n", lines);

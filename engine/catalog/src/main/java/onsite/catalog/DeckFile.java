@@ -26,17 +26,10 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
     private static final int PRINTED_LINES_MAX = 12;
 
     /// A card before its checks, which are stricter than those of [Card].
-    private record Entry(
-            Slug id,
-            Kind kind,
-            Set<Slug> topics,
-            String question,
-            Optional<Code> code,
-            String answer) {
+    private record Entry(Slug id, Kind kind, Set<Slug> topics, String question, Optional<Code> code, String answer) {
 
         Card card() {
-            return new Card(
-                    id, kind, topics.stream().map(Slug::text).toList(), question, answer, code);
+            return new Card(id, kind, topics.stream().map(Slug::text).toList(), question, answer, code);
         }
     }
 
@@ -48,19 +41,16 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
                 .usual("kind", Kind.RECALL)
                 .usual("side", Side.QUESTION)
                 .check(Code.class, DeckFile::checkCode)
-                .check(
-                        Entry.class,
-                        (card, at) -> {
-                            ids.accept(at.of(card, "id"));
-                            checkCard(card, at);
-                        })
+                .check(Entry.class, (card, at) -> {
+                    ids.accept(at.of(card, "id"));
+                    checkCard(card, at);
+                })
                 .read(text, DeckFile.class)
-                .map(file ->
-                        new Deck(
-                                deck,
-                                file.name,
-                                file.rounds,
-                                file.cards.stream().map(Entry::card).toList()));
+                .map(file -> new Deck(
+                        deck,
+                        file.name,
+                        file.rounds,
+                        file.cards.stream().map(Entry::card).toList()));
     }
 
     private static void checkCard(Entry card, Lines lines) {
@@ -68,13 +58,11 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
         checkProse(card.answer, ANSWER_MAX, lines.of(card, "answer"));
         if (card.kind == Kind.PRINTS && card.code.isEmpty()) {
             lines.of(card, "kind")
-                    .mistake(
-                            "a card of kind prints asks what code prints, and this one has none:"
-                                    + " write code, or remove kind");
+                    .mistake("a card of kind prints asks what code prints, and this one has none:"
+                            + " write code, or remove kind");
         } else if (card.kind == Kind.PRINTS
                 && card.code.filter(code -> code.side() == Side.ANSWER).isPresent()) {
-            lines.of(card, "code")
-                    .mistake("a card of kind prints shows its code with the question: remove with");
+            lines.of(card, "code").mistake("a card of kind prints shows its code with the question: remove with");
         }
     }
 
@@ -82,12 +70,11 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
         if (text.contains("```") || text.contains("~~~")) {
             at.mistake("nothing runs a code block in text: move it to code");
         } else if (text.length() > charactersMax) {
-            at.mistake(
-                    "this has "
-                            + text.length()
-                            + " characters, and at most "
-                            + charactersMax
-                            + " fit: make two cards of it");
+            at.mistake("this has "
+                    + text.length()
+                    + " characters, and at most "
+                    + charactersMax
+                    + " fit: make two cards of it");
         }
     }
 
@@ -95,36 +82,29 @@ record DeckFile(String name, Set<RoundType> rounds, List<Entry> cards) {
         long length = code.source().lines().count();
         if (length > SOURCE_LINES_MAX) {
             lines.of(code, "source")
-                    .mistake(
-                            "the program has "
-                                    + length
-                                    + " lines, and at most "
-                                    + SOURCE_LINES_MAX
-                                    + " fit: shorten it");
+                    .mistake("the program has "
+                            + length
+                            + " lines, and at most "
+                            + SOURCE_LINES_MAX
+                            + " fit: shorten it");
         }
         code.source()
                 .lines()
                 .filter(line -> line.length() > SOURCE_WIDTH_MAX)
                 .findFirst()
-                .ifPresent(line ->
-                        lines.of(code, "source")
-                                .mistake(
-                                        "the line "
-                                                + Wording.quoted(line.strip())
-                                                + " is wider than "
-                                                + SOURCE_WIDTH_MAX
-                                                + " characters: break it"));
+                .ifPresent(line -> lines.of(code, "source")
+                        .mistake("the line "
+                                + Wording.quoted(line.strip())
+                                + " is wider than "
+                                + SOURCE_WIDTH_MAX
+                                + " characters: break it"));
         long printed = code.prints().lines().count();
         if (printed > PRINTED_LINES_MAX) {
             lines.of(code, "prints")
-                    .mistake(
-                            printed
-                                    + " lines are too many to type: print at most "
-                                    + PRINTED_LINES_MAX);
+                    .mistake(printed + " lines are too many to type: print at most " + PRINTED_LINES_MAX);
         }
         if (code.prints().lines().anyMatch(line -> !line.equals(line.stripTrailing()))) {
-            lines.of(code, "prints")
-                    .mistake("a line ends in an invisible space: print something visible after it");
+            lines.of(code, "prints").mistake("a line ends in an invisible space: print something visible after it");
         }
     }
 }

@@ -31,7 +31,10 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
 
     /// Deck by deck.
     public List<Card> cards() {
-        return decks.values().stream().map(Deck::cards).flatMap(Collection::stream).toList();
+        return decks.values().stream()
+                .map(Deck::cards)
+                .flatMap(Collection::stream)
+                .toList();
     }
 
     public Optional<Card> card(Slug id) {
@@ -51,10 +54,7 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
                 new Reader(root.folder(CARDS), diagnostics).read(decks);
             }
         } catch (UnreadableException e) {
-            diagnostics.add(
-                    Path.of(CARDS),
-                    0,
-                    "no cards are read from " + contentRoot + ": " + e.sentence());
+            diagnostics.add(Path.of(CARDS), 0, "no cards are read from " + contentRoot + ": " + e.sentence());
         }
         return new Decks(decks, diagnostics.all());
     }
@@ -78,8 +78,7 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
 
         private Optional<Deck> deck(String file) {
             Path shown = Path.of(CARDS).resolve(file);
-            String name =
-                    file.endsWith(ENDING) ? file.substring(0, file.length() - ENDING.length()) : "";
+            String name = file.endsWith(ENDING) ? file.substring(0, file.length() - ENDING.length()) : "";
             if (!Slug.isSlug(name)) {
                 diagnostics.add(
                         shown,
@@ -90,8 +89,7 @@ public record Decks(SortedMap<Slug, Deck> decks, List<Diagnostic> diagnostics) {
                 return Optional.empty();
             }
             try {
-                return DeckFile.read(
-                        new Slug(name), folder.read(file), diagnostics.in(shown), ids.in(shown));
+                return DeckFile.read(new Slug(name), folder.read(file), diagnostics.in(shown), ids.in(shown));
             } catch (UnreadableException e) {
                 diagnostics.add(shown, e);
                 return Optional.empty();

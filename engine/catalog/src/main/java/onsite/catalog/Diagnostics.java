@@ -21,11 +21,7 @@ public final class Diagnostics {
         if (count <= PER_FILE_MAX) {
             found.add(new Diagnostic(file, line, sentence));
         } else if (count == PER_FILE_MAX + 1) {
-            found.add(
-                    new Diagnostic(
-                            file,
-                            0,
-                            "there are more mistakes than these: fix them first, then check again"));
+            found.add(new Diagnostic(file, 0, "there are more mistakes than these: fix them first, then check again"));
         }
     }
 

@@ -24,8 +24,7 @@ public record EquivalentMutant(String line, String mutant, String reason, int at
             Folder folder = Folder.open(dir);
             return folder.has(MutantsFile.NAME)
                     ? MutantsFile.read(
-                            folder.read(MutantsFile.NAME),
-                            new Diagnostics().in(dir.resolve(MutantsFile.NAME)))
+                            folder.read(MutantsFile.NAME), new Diagnostics().in(dir.resolve(MutantsFile.NAME)))
                     : List.of();
         } catch (UnreadableException e) {
             return List.of();

@@ -37,9 +37,7 @@ final class FunctionNotation {
                             + Sample.literal(function.answerType())
                             + " under the arguments");
         }
-        return new Solved(
-                arguments(assignments, text),
-                NotationValue.read(ANSWER, function.answerType(), answer));
+        return new Solved(arguments(assignments, text), NotationValue.read(ANSWER, function.answerType(), answer));
     }
 
     private Map<String, Raw> assignments(String text) {
@@ -54,7 +52,8 @@ final class FunctionNotation {
             if (name == null || !cursor.take('=')) {
                 throw new NotationException(line, notAssignment(rest));
             }
-            if (!name.equals(ANSWER) && parameters.stream().noneMatch(p -> p.name().equals(name))) {
+            if (!name.equals(ANSWER)
+                    && parameters.stream().noneMatch(p -> p.name().equals(name))) {
                 throw new NotationException(line, unknown(name));
             }
             cursor.skipSpaces();
@@ -72,8 +71,7 @@ final class FunctionNotation {
         for (Parameter parameter : parameters) {
             Raw raw = assignments.get(parameter.name());
             if (raw == null) {
-                throw new NotationException(
-                        lastLine(text), parameter.name() + " is missing: write " + form(parameter));
+                throw new NotationException(lastLine(text), parameter.name() + " is missing: write " + form(parameter));
             }
             arguments.add(NotationValue.read(parameter.name(), parameter.type(), raw));
         }
@@ -88,8 +86,7 @@ final class FunctionNotation {
 
     private String unknown(String name) {
         List<String> names = parameters.stream().map(Parameter::name).toList();
-        String there =
-                names.isEmpty() ? "it takes no argument" : "write " + String.join(", ", names);
+        String there = names.isEmpty() ? "it takes no argument" : "write " + String.join(", ", names);
         return function.method().name()
                 + " has no parameter "
                 + Wording.quoted(name)

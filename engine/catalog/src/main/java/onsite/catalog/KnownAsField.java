@@ -29,10 +29,10 @@ final class KnownAsField {
     static Signature read(YamlValue field, Signature signature) {
         return switch (signature) {
             case Signature.Function(Signature.Method method, Signature.Answer answer) ->
-                    field.text()
-                            .filter(name -> isNew(field, name, METHOD, Set.of(method.name())))
-                            .map(name -> new Signature.Function(method.knownAs(name), answer))
-                            .orElse(new Signature.Function(method, answer));
+                field.text()
+                        .filter(name -> isNew(field, name, METHOD, Set.of(method.name())))
+                        .map(name -> new Signature.Function(method.knownAs(name), answer))
+                        .orElse(new Signature.Function(method, answer));
             case Signature.ClassOf type -> ofClass(field, type);
         };
     }
@@ -42,29 +42,18 @@ final class KnownAsField {
         type.methods().forEach(method -> names.add(method.name()));
         Map<String, String> known = new HashMap<>();
         var taken = new HashSet<>(names);
-        field.entries(names)
-                .orElse(Map.of())
-                .forEach((name, value) -> {
-                    Pattern form = name.equals(type.name()) ? CLASS : METHOD;
-                    value.text()
-                            .filter(other -> isNew(value, other, form, taken))
-                            .ifPresent(other -> {
-                                known.put(name, other);
-                                taken.add(other);
-                            });
-                });
-        List<Signature.Method> methods =
-                type.methods().stream()
-                        .map(method ->
-                                known.containsKey(method.name())
-                                        ? method.knownAs(known.get(method.name()))
-                                        : method)
-                        .toList();
+        field.entries(names).orElse(Map.of()).forEach((name, value) -> {
+            Pattern form = name.equals(type.name()) ? CLASS : METHOD;
+            value.text().filter(other -> isNew(value, other, form, taken)).ifPresent(other -> {
+                known.put(name, other);
+                taken.add(other);
+            });
+        });
+        List<Signature.Method> methods = type.methods().stream()
+                .map(method -> known.containsKey(method.name()) ? method.knownAs(known.get(method.name())) : method)
+                .toList();
         return new Signature.ClassOf(
-                type.name(),
-                type.constructor(),
-                methods,
-                Optional.ofNullable(known.get(type.name())));
+                type.name(), type.constructor(), methods, Optional.ofNullable(known.get(type.name())));
     }
 
     /// The field `letters`.
@@ -77,29 +66,25 @@ final class KnownAsField {
         Map<String, String> letters = new HashMap<>();
         field.entries()
                 .ifPresent(entries ->
-                        entries.forEach((ours, value) ->
-                                value.text()
-                                        .ifPresent(theirs -> {
-                                            if (ours.length() == 1 && theirs.length() == 1) {
-                                                letters.put(ours, theirs);
-                                            } else {
-                                                value.mistake(
-                                                        Wording.quoted(ours)
-                                                                + " and "
-                                                                + Wording.quoted(theirs)
-                                                                + " must be single characters");
-                                            }
-                                        })));
+                        entries.forEach((ours, value) -> value.text().ifPresent(theirs -> {
+                            if (ours.length() == 1 && theirs.length() == 1) {
+                                letters.put(ours, theirs);
+                            } else {
+                                value.mistake(Wording.quoted(ours)
+                                        + " and "
+                                        + Wording.quoted(theirs)
+                                        + " must be single characters");
+                            }
+                        })));
         return new Signature.Function(method.withLetters(letters), answer);
     }
 
     private static boolean isNew(YamlValue value, String name, Pattern form, Set<String> taken) {
         if (!form.matcher(name).matches()) {
-            value.mistake(
-                    Wording.quoted(name)
-                            + (form.equals(CLASS)
-                                    ? " is not a class name: write it in PascalCase, like NumArray"
-                                    : " is not a method name: write it in camelCase, like isValid"));
+            value.mistake(Wording.quoted(name)
+                    + (form.equals(CLASS)
+                            ? " is not a class name: write it in PascalCase, like NumArray"
+                            : " is not a method name: write it in camelCase, like isValid"));
             return false;
         }
         if (taken.contains(name)) {

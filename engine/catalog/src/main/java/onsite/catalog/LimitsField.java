@@ -22,11 +22,9 @@ record LimitsField(
         int pythonSkips,
         Set<Ban> without,
         Set<Ban> followUpWithout) {
-    private static final Pattern QUANTITY =
-            Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,3})?)\\s*([A-Za-z]+)");
+    private static final Pattern QUANTITY = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,3})?)\\s*([A-Za-z]+)");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,4}(\\.[0-9]{1,3})?");
-    private static final Map<String, Long> BYTES =
-            Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);
+    private static final Map<String, Long> BYTES = Map.of("B", 1L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30);
     private static final Map<String, Long> MILLIS = Map.of("ms", 1L, "s", 1000L, "min", 60_000L);
     private static final Duration DURATION_MAX = Duration.ofMinutes(10);
 
@@ -78,43 +76,37 @@ record LimitsField(
             lines.of(this, "output").mustBe("from 1 B to 64 MiB");
         }
         if (followUpWithout.stream().anyMatch(without::contains)) {
-            lines.of(this, "followUpWithout")
-                    .mistake("a ban can't be in both without and followUpWithout: remove one");
+            lines.of(this, "followUpWithout").mistake("a ban can't be in both without and followUpWithout: remove one");
         }
         if (cpu.max.compareTo(cpu.min) < 0 || wall.compareTo(cpu.max) < 0) {
             lines.of(this)
-                    .mistake(
-                            "cpu min ("
-                                    + shown(cpu.min)
-                                    + "), cpu max ("
-                                    + shown(cpu.max)
-                                    + ") and wall ("
-                                    + shown(wall)
-                                    + ") must be in ascending order: change one of them");
+                    .mistake("cpu min ("
+                            + shown(cpu.min)
+                            + "), cpu max ("
+                            + shown(cpu.max)
+                            + ") and wall ("
+                            + shown(wall)
+                            + ") must be in ascending order: change one of them");
         }
     }
 
     private static double factor(String text) {
         double number = NUMBER.matcher(text).matches() ? Double.parseDouble(text) : Double.NaN;
         if (!(number >= 1.1 && number <= 100)) {
-            throw new IllegalArgumentException(
-                    "factor must be a number from 1.1 to 100, not " + Wording.quoted(text));
+            throw new IllegalArgumentException("factor must be a number from 1.1 to 100, not " + Wording.quoted(text));
         }
         return number;
     }
 
     private static Bytes bytes(String text) {
-        return new Bytes(
-                quantity(text, BYTES, "an amount of memory: write 256 MiB, or use B, KiB or GiB"));
+        return new Bytes(quantity(text, BYTES, "an amount of memory: write 256 MiB, or use B, KiB or GiB"));
     }
 
     private static Duration duration(String text) {
-        var duration =
-                Duration.ofMillis(quantity(text, MILLIS, "a duration: write 500 ms, 2 s or 1 min"));
+        var duration = Duration.ofMillis(quantity(text, MILLIS, "a duration: write 500 ms, 2 s or 1 min"));
         if (!duration.isPositive() || duration.compareTo(DURATION_MAX) > 0) {
             throw new IllegalArgumentException(
-                    Wording.quoted(text)
-                            + " is out of bounds: write a duration from 1 ms to 10 min");
+                    Wording.quoted(text) + " is out of bounds: write a duration from 1 ms to 10 min");
         }
         return duration;
     }
@@ -125,12 +117,12 @@ record LimitsField(
         if (unit == null) {
             throw new IllegalArgumentException(Wording.quoted(text) + " is not " + form);
         }
-        return new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit)).longValue();
+        return new BigDecimal(matcher.group(1))
+                .multiply(BigDecimal.valueOf(unit))
+                .longValue();
     }
 
     private static String shown(Duration duration) {
-        return duration.toMillis() % 1000 == 0
-                ? duration.toSeconds() + " s"
-                : duration.toMillis() + " ms";
+        return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + " s" : duration.toMillis() + " ms";
     }
 }

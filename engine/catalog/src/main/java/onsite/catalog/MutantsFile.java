@@ -26,12 +26,11 @@ final class MutantsFile {
     /// The entries without a mistake.
     static List<EquivalentMutant> read(String text, Mistakes mistakes) {
         Set<List<String>> seen = new HashSet<>();
-        var binder =
-                new Binder(mistakes)
-                        .example("line", "'the whole line of Solution.java'")
-                        .example("mutant", "'the line as the mutant has it'")
-                        .example("reason", "why no test can tell them apart")
-                        .check(Entry.class, (entry, at) -> check(entry, seen, at));
+        var binder = new Binder(mistakes)
+                .example("line", "'the whole line of Solution.java'")
+                .example("mutant", "'the line as the mutant has it'")
+                .example("reason", "why no test can tell them apart")
+                .check(Entry.class, (entry, at) -> check(entry, seen, at));
         return binder.readList(text, Entry.class).stream()
                 .map(entry -> entry.declared(binder.lines().of(entry).line()))
                 .toList();
@@ -40,8 +39,7 @@ final class MutantsFile {
     private static void check(Entry entry, Set<List<String>> seen, Lines lines) {
         EquivalentMutant declared = entry.declared(0);
         if (declared.line().equals(declared.mutant())) {
-            lines.of(entry)
-                    .mistake("line and mutant are the same: set mutant to what the line becomes");
+            lines.of(entry).mistake("line and mutant are the same: set mutant to what the line becomes");
         } else if (!seen.add(List.of(declared.line(), declared.mutant()))) {
             lines.of(entry).mistake("this mutant is already declared above: remove this entry");
         }

@@ -19,14 +19,12 @@ public final class Notation {
 
     private Notation() {}
 
-    private static final Pattern LABELS =
-            Pattern.compile("(?m)^[ \\t]*(?:Example \\d+:?|Input(?::|[ \\t]*$))");
+    private static final Pattern LABELS = Pattern.compile("(?m)^[ \\t]*(?:Example \\d+:?|Input(?::|[ \\t]*$))");
 
     /// Answers end at a blank line, but explanations may have some.
     private static final Pattern ANSWERS =
-            Pattern.compile(
-                    "(?ms)^[ \\t]*(?:Output(?::|[ \\t]*$).*?(?=^[ \\t]*(?:$|Explanation|Example|Input)|\\z)"
-                            + "|(?:Explanation|Constraints|Follow[ -]up)(?::|[ \\t]*$).*?(?=^[ \\t]*(?:Example|Input)|\\z))");
+            Pattern.compile("(?ms)^[ \\t]*(?:Output(?::|[ \\t]*$).*?(?=^[ \\t]*(?:$|Explanation|Example|Input)|\\z)"
+                    + "|(?:Explanation|Constraints|Follow[ -]up)(?::|[ \\t]*$).*?(?=^[ \\t]*(?:Example|Input)|\\z))");
 
     /// Reads one or more inputs that a candidate wrote, or copied from another site. Names may be
     /// missing or different, and answers are skipped.
@@ -37,13 +35,11 @@ public final class Notation {
     public static List<String> parseInputs(Signature signature, String sample, String text) {
         requireBearable(text);
         String inputs = blanked(LABELS, blanked(ANSWERS, text));
-        List<JsonNode> found =
-                switch (signature) {
-                    case Signature.Function function ->
-                            new PastedArguments(function, Json.read(sample).orElseThrow())
-                                    .inputs(inputs);
-                    case Signature.ClassOf type -> new ClassNotation(type).inputs(inputs);
-                };
+        List<JsonNode> found = switch (signature) {
+            case Signature.Function function ->
+                new PastedArguments(function, Json.read(sample).orElseThrow()).inputs(inputs);
+            case Signature.ClassOf type -> new ClassNotation(type).inputs(inputs);
+        };
         if (found.isEmpty()) {
             throw new NotationException(1, "expected at least one input");
         }
@@ -67,12 +63,10 @@ public final class Notation {
         }
         int blank = blankLine(text, begin);
         String notation = text.substring(0, blank);
-        FunctionNotation.Solved solved =
-                switch (signature) {
-                    case Signature.Function function ->
-                            new FunctionNotation(function).solved(notation);
-                    case Signature.ClassOf type -> new ClassNotation(type).solved(notation);
-                };
+        FunctionNotation.Solved solved = switch (signature) {
+            case Signature.Function function -> new FunctionNotation(function).solved(notation);
+            case Signature.ClassOf type -> new ClassNotation(type).solved(notation);
+        };
         return new Example(
                 Canonical.input(signature, solved.input()),
                 answer(signature, solved),
@@ -81,8 +75,7 @@ public final class Notation {
 
     private static String answer(Signature signature, FunctionNotation.Solved solved) {
         return switch (signature) {
-            case Signature.Function function ->
-                    Values.canonical(function.answerType(), solved.answer());
+            case Signature.Function function -> Values.canonical(function.answerType(), solved.answer());
             case Signature.ClassOf type -> Canonical.results(type, solved.input(), solved.answer());
         };
     }
@@ -105,13 +98,10 @@ public final class Notation {
     /// the canonical JSON of an input is given back as it is.
     public static String showInput(Signature signature, String canonicalJson) {
         return input(signature, canonicalJson)
-                .map(input ->
-                        switch (signature) {
-                            case Signature.Function function ->
-                                    new FunctionNotation(function).show(input);
-                            case Signature.ClassOf type ->
-                                    new ClassNotation(type).show(input, Optional.empty());
-                        })
+                .map(input -> switch (signature) {
+                    case Signature.Function function -> new FunctionNotation(function).show(input);
+                    case Signature.ClassOf type -> new ClassNotation(type).show(input, Optional.empty());
+                })
                 .or(() -> CutInput.of(canonicalJson).map(cut -> showBeginning(signature, cut)))
                 .orElse(canonicalJson);
     }
@@ -120,12 +110,10 @@ public final class Notation {
         return switch (signature) {
             case Signature.Function function -> cut.named(function.method().parameters());
             case Signature.ClassOf type ->
-                    input(type, cut.whole())
-                                    .map(calls ->
-                                            new ClassNotation(type).show(calls, Optional.empty())
-                                                    + "\n")
-                                    .orElse("")
-                            + cut.last();
+                input(type, cut.whole())
+                                .map(calls -> new ClassNotation(type).show(calls, Optional.empty()) + "\n")
+                                .orElse("")
+                        + cut.last();
         };
     }
 
@@ -136,16 +124,16 @@ public final class Notation {
             return answer;
         }
         Optional<JsonNode> calls = input(signature, input);
-        Optional<JsonNode> results =
-                calls.isEmpty()
-                        ? Optional.empty()
-                        : Json.read(answer)
-                                .filter(r -> Values.answerMismatch(type, calls.get(), r).isEmpty());
+        Optional<JsonNode> results = calls.isEmpty()
+                ? Optional.empty()
+                : Json.read(answer)
+                        .filter(r -> Values.answerMismatch(type, calls.get(), r).isEmpty());
         return results.isEmpty() ? answer : new ClassNotation(type).show(calls.get(), results);
     }
 
     private static Optional<JsonNode> input(Signature signature, String json) {
-        return Json.read(json).filter(node -> Values.inputMismatch(signature, node).isEmpty());
+        return Json.read(json)
+                .filter(node -> Values.inputMismatch(signature, node).isEmpty());
     }
 
     private static void requireBearable(String text) {

@@ -102,9 +102,7 @@ final class NotationCursor {
         } else if (first == '[' || first == '{') {
             skipBrackets(owner);
         } else {
-            while (!atLineEnd()
-                    && text.charAt(at) != ','
-                    && !(insideCall && text.charAt(at) == ')')) {
+            while (!atLineEnd() && text.charAt(at) != ',' && !(insideCall && text.charAt(at) == ')')) {
                 at++;
             }
         }
@@ -117,8 +115,7 @@ final class NotationCursor {
         int depth = 0;
         do {
             if (atEnd()) {
-                throw new NotationException(
-                        startLine, owner + " has a " + opening + " that's never closed");
+                throw new NotationException(startLine, owner + " has a " + opening + " that's never closed");
             }
             switch (text.charAt(at)) {
                 case '[', '{' -> depth++;

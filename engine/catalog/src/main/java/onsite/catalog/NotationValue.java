@@ -12,11 +12,8 @@ final class NotationValue {
     /// @param owner what the value is for, in messages
     /// @throws NotationException at the value's line
     static JsonNode read(String owner, Type type, NotationCursor.Raw raw) {
-        JsonNode value =
-                Json.read(raw.text())
-                        .orElseThrow(() ->
-                                new NotationException(
-                                        raw.line(), notJson(owner, type, raw.text())));
+        JsonNode value = Json.read(raw.text())
+                .orElseThrow(() -> new NotationException(raw.line(), notJson(owner, type, raw.text())));
         Optional<String> mismatch = Values.mismatch(type, value);
         if (mismatch.isPresent()) {
             throw new NotationException(raw.line(), owner + ": " + mismatch.get());

@@ -20,8 +20,7 @@ final class PackageReader {
     static final String INTERVIEW = "interview.yaml";
     static final String EDITORIAL = "editorial.md";
     static final String TESTS = "Tests.java";
-    private static final List<String> FILES =
-            List.of(PROBLEM, STATEMENT, INTERVIEW, EDITORIAL, TESTS);
+    private static final List<String> FILES = List.of(PROBLEM, STATEMENT, INTERVIEW, EDITORIAL, TESTS);
 
     /// What a skeleton writes wherever the author has to.
     static final String UNFILLED = "FILL IN";
@@ -85,61 +84,48 @@ final class PackageReader {
     private Optional<Problem> problem(Folder folder, Optional<Slug> slug) {
         Optional<String> problemText = text(folder, PROBLEM);
         Optional<ProblemFile.Facts> file =
-                problemText.flatMap(
-                        t -> ProblemFile.read(t, diagnostics.in(shown.resolve(PROBLEM))));
+                problemText.flatMap(t -> ProblemFile.read(t, diagnostics.in(shown.resolve(PROBLEM))));
         Optional<String> statement = text(folder, STATEMENT);
-        List<Example> examples =
-                statement.isPresent() && file.isPresent()
-                        ? StatementFile.examples(
-                                statement.get(),
-                                file.get().signature(),
-                                diagnostics.in(shown.resolve(STATEMENT)))
-                        : List.of();
-        Optional<Interview> interview =
-                text(folder, INTERVIEW)
-                        .flatMap(t ->
-                                new Binder(diagnostics.in(shown.resolve(INTERVIEW)))
-                                        .usual("phrasings", List.of())
-                                        .read(t, Interview.class));
+        List<Example> examples = statement.isPresent() && file.isPresent()
+                ? StatementFile.examples(
+                        statement.get(), file.get().signature(), diagnostics.in(shown.resolve(STATEMENT)))
+                : List.of();
+        Optional<Interview> interview = text(folder, INTERVIEW)
+                .flatMap(t -> new Binder(diagnostics.in(shown.resolve(INTERVIEW)))
+                        .usual("phrasings", List.of())
+                        .read(t, Interview.class));
         if (folder.has(MutantsFile.NAME)) {
             text(folder, MutantsFile.NAME)
-                    .ifPresent(t ->
-                            MutantsFile.read(t, diagnostics.in(shown.resolve(MutantsFile.NAME))));
+                    .ifPresent(t -> MutantsFile.read(t, diagnostics.in(shown.resolve(MutantsFile.NAME))));
         }
         TeaserFiles.read(dir, shown, diagnostics);
         Optional<String> editorial = text(folder, EDITORIAL);
         Optional<String> tests = text(folder, TESTS);
-        List<SubmissionFolders.Found> submissions =
-                new SubmissionFolders(shown, diagnostics).read(folder);
+        List<SubmissionFolders.Found> submissions = new SubmissionFolders(shown, diagnostics).read(folder);
         submissions.forEach(this::requireFilledIn);
         if (!diagnostics.isEmpty()) {
             return Optional.empty();
         }
         ProblemFile.Facts facts = file.orElseThrow();
-        return Optional.of(
-                new Problem(
-                        slug.orElseThrow(),
-                        facts.name(),
-                        facts.aliases(),
-                        facts.similarTo(),
-                        facts.followUpTo(),
-                        facts.difficulty(),
-                        facts.category(),
-                        facts.topics(),
-                        facts.signature(),
-                        facts.checker(),
-                        facts.limits(),
-                        facts.complexity(),
-                        statement.orElseThrow(),
-                        examples,
-                        interview.orElseThrow(),
-                        editorial.orElseThrow(),
-                        dir,
-                        version(
-                                problemText.orElseThrow(),
-                                examples,
-                                tests.orElseThrow(),
-                                submissions)));
+        return Optional.of(new Problem(
+                slug.orElseThrow(),
+                facts.name(),
+                facts.aliases(),
+                facts.similarTo(),
+                facts.followUpTo(),
+                facts.difficulty(),
+                facts.category(),
+                facts.topics(),
+                facts.signature(),
+                facts.checker(),
+                facts.limits(),
+                facts.complexity(),
+                statement.orElseThrow(),
+                examples,
+                interview.orElseThrow(),
+                editorial.orElseThrow(),
+                dir,
+                version(problemText.orElseThrow(), examples, tests.orElseThrow(), submissions)));
     }
 
     private Optional<String> text(Folder folder, String name) {
@@ -181,10 +167,7 @@ final class PackageReader {
     }
 
     private static String version(
-            String problem,
-            List<Example> examples,
-            String tests,
-            List<SubmissionFolders.Found> submissions) {
+            String problem, List<Example> examples, String tests, List<SubmissionFolders.Found> submissions) {
         var version = new PackageVersion().with(PROBLEM, problem).with(TESTS, tests);
         for (Example example : examples) {
             version.with("example", example.input()).with("answer", example.answer());

@@ -83,9 +83,7 @@ final class PastedArguments {
     private static Raw withCycle(Raw list, Raw position) {
         return position.text().startsWith("-")
                 ? list
-                : new Raw(
-                        "{\"values\":" + list.text() + ",\"cycle\":" + position.text() + "}",
-                        list.line());
+                : new Raw("{\"values\":" + list.text() + ",\"cycle\":" + position.text() + "}", list.line());
     }
 
     /// Arguments with a name of ours go there, and the others fill the gaps in their order.
@@ -101,30 +99,26 @@ final class PastedArguments {
         ArrayNode input = JsonNodeFactory.instance.arrayNode();
         for (Parameter parameter : parameters) {
             Argument argument = named.get(parameter.name());
-            input.add(
-                    value(
-                            parameter,
-                            argument == null ? others.remove().value() : argument.value()));
+            input.add(value(parameter, argument == null ? others.remove().value() : argument.value()));
         }
         return input;
     }
 
     private JsonNode value(Parameter parameter, Raw raw) {
         return Json.read(raw.text())
-                .map(value ->
-                        PastedValues.ours(parameter.type(), value, function.method().letters()))
+                .map(value -> PastedValues.ours(
+                        parameter.type(), value, function.method().letters()))
                 .filter(value -> Values.mismatch(parameter.type(), value).isEmpty())
-                .orElseThrow(() ->
-                        new NotationException(
-                                raw.line(),
-                                "expected "
-                                        + parameter.type()
-                                        + " for "
-                                        + parameter.name()
-                                        + ", as in "
-                                        + shown(parameter)
-                                        + ", but found "
-                                        + Wording.shortened(raw.text())));
+                .orElseThrow(() -> new NotationException(
+                        raw.line(),
+                        "expected "
+                                + parameter.type()
+                                + " for "
+                                + parameter.name()
+                                + ", as in "
+                                + shown(parameter)
+                                + ", but found "
+                                + Wording.shortened(raw.text())));
     }
 
     private String expectedArguments() {
@@ -138,8 +132,6 @@ final class PastedArguments {
 
     private String shown(Parameter parameter) {
         int position = function.position(parameter.name());
-        return parameter.name()
-                + " = "
-                + Wording.shortened(Values.canonical(parameter.type(), sample.get(position)));
+        return parameter.name() + " = " + Wording.shortened(Values.canonical(parameter.type(), sample.get(position)));
     }
 }

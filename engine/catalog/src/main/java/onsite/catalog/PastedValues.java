@@ -34,16 +34,12 @@ final class PastedValues {
 
     /// A row of a grid may be a list of characters, `["1","0"]`.
     private static JsonNode text(JsonNode value, Map<String, String> letters) {
-        boolean row =
-                !value.isEmpty()
-                        && value.valueStream().allMatch(each -> each.asText().length() == 1);
+        boolean row = !value.isEmpty()
+                && value.valueStream().allMatch(each -> each.asText().length() == 1);
         if (!row && !value.isTextual()) {
             return value;
         }
-        String text =
-                row
-                        ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining())
-                        : value.asText();
+        String text = row ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining()) : value.asText();
         if (text.chars().allMatch(c -> letters.containsValue(String.valueOf((char) c)))) {
             for (var letter : letters.entrySet()) {
                 text = text.replace(letter.getValue(), letter.getKey());

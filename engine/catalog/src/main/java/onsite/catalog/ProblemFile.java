@@ -56,58 +56,49 @@ record ProblemFile(
 
     /// Empty if a part is wrong without which the others make no sense.
     static Optional<Facts> read(String text, Mistakes mistakes) {
-        Binder binder =
-                LimitsField.rules(new Binder(mistakes))
-                        .key("className", "class")
-                        .key("sizeMeans", "n")
-                        .usual("sizeMeans", "")
-                        .usual("aliases", List.of())
-                        .usual("similarTo", List.of())
-                        .example("name", "Two Sum")
-                        .example("time", "n log n")
-                        .example("space", "n")
-                        .form(Growth.class, ProblemFile::growth)
-                        .form(Signature.Method.class, SignatureFields::method)
-                        .form(Signature.Answer.class, SignatureFields::answer)
-                        .form(SignatureFields.Constructor.class, SignatureFields::constructor);
+        Binder binder = LimitsField.rules(new Binder(mistakes))
+                .key("className", "class")
+                .key("sizeMeans", "n")
+                .usual("sizeMeans", "")
+                .usual("aliases", List.of())
+                .usual("similarTo", List.of())
+                .example("name", "Two Sum")
+                .example("time", "n log n")
+                .example("space", "n")
+                .form(Growth.class, ProblemFile::growth)
+                .form(Signature.Method.class, SignatureFields::method)
+                .form(Signature.Answer.class, SignatureFields::answer)
+                .form(SignatureFields.Constructor.class, SignatureFields::constructor);
         return binder.read(text, ProblemFile.class).flatMap(file -> file.facts(binder.lines()));
     }
 
     private Optional<Facts> facts(Lines lines) {
-        Optional<Signature> signature =
-                SignatureFields.read(this, lines)
-                        .map(read ->
-                                knownAs.map(value -> KnownAsField.read(value, read)).orElse(read))
-                        .map(read ->
-                                letters.map(value -> KnownAsField.withLetters(value, read))
-                                        .orElse(read));
-        Optional<Checker> checked =
-                checker.isEmpty()
-                        ? Optional.of(new Checker.Exact())
-                        : checker.flatMap(value -> CheckerField.read(value, signature));
-        return signature.flatMap(s ->
-                checked.map(c ->
-                        new Facts(
-                                name,
-                                aliases,
-                                similarTo,
-                                followUpTo,
-                                difficulty,
-                                category,
-                                topics.stream().map(Slug::text).toList(),
-                                s,
-                                c,
-                                limits.map(LimitsField::limits).orElse(Limits.DEFAULT),
-                                complexity)));
+        Optional<Signature> signature = SignatureFields.read(this, lines)
+                .map(read ->
+                        knownAs.map(value -> KnownAsField.read(value, read)).orElse(read))
+                .map(read -> letters.map(value -> KnownAsField.withLetters(value, read))
+                        .orElse(read));
+        Optional<Checker> checked = checker.isEmpty()
+                ? Optional.of(new Checker.Exact())
+                : checker.flatMap(value -> CheckerField.read(value, signature));
+        return signature.flatMap(s -> checked.map(c -> new Facts(
+                name,
+                aliases,
+                similarTo,
+                followUpTo,
+                difficulty,
+                category,
+                topics.stream().map(Slug::text).toList(),
+                s,
+                c,
+                limits.map(LimitsField::limits).orElse(Limits.DEFAULT),
+                complexity)));
     }
 
     private static Growth growth(String text) {
         return Growth.of(text)
                 .filter(growth -> growth.notation().equals(text))
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                Wording.quoted(text)
-                                        + " is not a growth: write "
-                                        + Growth.notations()));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        Wording.quoted(text) + " is not a growth: write " + Growth.notations()));
     }
 }

@@ -19,17 +19,13 @@ public final class ProblemLinks {
             for (String alias : problem.aliases()) {
                 Slug owner = owners.putIfAbsent(alias, problem.slug());
                 if (owner != null && alias.matches("LeetCode \\d+")) {
-                    diagnostics.add(
-                            file,
-                            0,
-                            alias + " is also an alias of " + owner + ": move one to similarTo");
+                    diagnostics.add(file, 0, alias + " is also an alias of " + owner + ": move one to similarTo");
                 }
             }
             problem.followUpTo()
-                    .filter(slug -> slug.equals(problem.slug()) || catalog.problem(slug).isEmpty())
-                    .ifPresent(slug ->
-                            diagnostics.add(
-                                    file, 0, "followUpTo must name another problem, not " + slug));
+                    .filter(slug ->
+                            slug.equals(problem.slug()) || catalog.problem(slug).isEmpty())
+                    .ifPresent(slug -> diagnostics.add(file, 0, "followUpTo must name another problem, not " + slug));
         }
         return diagnostics.all();
     }

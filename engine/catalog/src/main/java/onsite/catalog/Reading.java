@@ -12,11 +12,10 @@ public record Reading(Optional<Problem> problem, List<Diagnostic> diagnostics) {
     public Reading {
         diagnostics = diagnostics.stream().sorted().toList();
         if (problem.isPresent() != diagnostics.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "a package is read either as a problem or as diagnostics, not as "
-                            + problem
-                            + " with "
-                            + diagnostics);
+            throw new IllegalArgumentException("a package is read either as a problem or as diagnostics, not as "
+                    + problem
+                    + " with "
+                    + diagnostics);
         }
     }
 }

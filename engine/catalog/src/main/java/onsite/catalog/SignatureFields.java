@@ -20,27 +20,18 @@ final class SignatureFields {
 
     /// Names that at least one language keeps for itself, or that its drivers and notation use.
     private static final Set<String> TAKEN =
-            Set.of(
-                    ("abstract and as assert async await boolean break byte case catch chan char class const"
-                                    + " continue def default defer del do double elif else enum except extends"
-                                    + " fallthrough false final finally float for from func global go goto if"
-                                    + " implements import in instanceof int interface is lambda long map native new"
-                                    + " none nil nonlocal not null or package pass private protected public raise"
-                                    + " range return select self short static strictfp string struct super switch"
-                                    + " synchronized this throw throws transient true try type var void volatile"
-                                    + " while with yield")
-                            .split(" "));
+            Set.of(("abstract and as assert async await boolean break byte case catch chan char class const"
+                            + " continue def default defer del do double elif else enum except extends"
+                            + " fallthrough false final finally float for from func global go goto if"
+                            + " implements import in instanceof int interface is lambda long map native new"
+                            + " none nil nonlocal not null or package pass private protected public raise"
+                            + " range return select self short static strictfp string struct super switch"
+                            + " synchronized this throw throws transient true try type var void volatile"
+                            + " while with yield")
+                    .split(" "));
 
     private static final Set<String> TAKEN_CLASSES =
-            Set.of(
-                    "Solution",
-                    "ListNode",
-                    "TreeNode",
-                    "GraphNode",
-                    "RandomNode",
-                    "Object",
-                    "String",
-                    "List");
+            Set.of("Solution", "ListNode", "TreeNode", "GraphNode", "RandomNode", "Object", "String", "List");
 
     private SignatureFields() {}
 
@@ -48,8 +39,7 @@ final class SignatureFields {
 
     static Optional<Signature> read(ProblemFile file, Lines lines) {
         if (file.signature().isPresent() && file.className().isPresent()) {
-            lines.of(file, "class")
-                    .mistake("a problem asks for a function or a class: remove signature or class");
+            lines.of(file, "class").mistake("a problem asks for a function or a class: remove signature or class");
             return Optional.empty();
         }
         if (file.className().isPresent()) {
@@ -61,11 +51,7 @@ final class SignatureFields {
             refuse(file, lines, "methods", "only a class has them");
             return ofFunction(file.signature().get(), file, lines);
         }
-        lines.of(file)
-                .mistake(
-                        "signature is missing: write "
-                                + FORM
-                                + ", or class, constructor and methods");
+        lines.of(file).mistake("signature is missing: write " + FORM + ", or class, constructor and methods");
         return Optional.empty();
     }
 
@@ -77,9 +63,7 @@ final class SignatureFields {
 
     private static Optional<Signature> ofFunction(Method method, ProblemFile file, Lines lines) {
         return lines.of(file, file.answer().isPresent() ? "answer" : "signature")
-                .built(() ->
-                        new Signature.Function(
-                                method, file.answer().orElse(new Answer.Returned())));
+                .built(() -> new Signature.Function(method, file.answer().orElse(new Answer.Returned())));
     }
 
     private static Optional<Signature> ofClass(String name, ProblemFile file, Lines lines) {
@@ -88,16 +72,14 @@ final class SignatureFields {
             return Optional.empty();
         }
         if (TAKEN_CLASSES.contains(name)) {
-            lines.of(file, "class")
-                    .mistake(name + " is taken by the judge or a language: choose another name");
+            lines.of(file, "class").mistake(name + " is taken by the judge or a language: choose another name");
             return Optional.empty();
         }
         return lines.of(file, "class")
-                .built(() ->
-                        new Signature.ClassOf(
-                                name,
-                                file.constructor().map(Constructor::parameters).orElse(List.of()),
-                                file.methods().get()));
+                .built(() -> new Signature.ClassOf(
+                        name,
+                        file.constructor().map(Constructor::parameters).orElse(List.of()),
+                        file.methods().get()));
     }
 
     /// Parameters without parentheses, or nothing.
@@ -124,10 +106,7 @@ final class SignatureFields {
     private static void requireShort(String text) {
         if (text.length() > LENGTH_MAX) {
             throw new IllegalArgumentException(
-                    Wording.quoted(text)
-                            + " has more than "
-                            + LENGTH_MAX
-                            + " characters: shorten it");
+                    Wording.quoted(text) + " has more than " + LENGTH_MAX + " characters: shorten it");
         }
     }
 
@@ -149,18 +128,16 @@ final class SignatureFields {
     private static void requireFree(String name) {
         if (TAKEN.contains(name)) {
             throw new IllegalArgumentException(
-                    Wording.quoted(name)
-                            + " is a word that Java, Python or Go reserve: choose another name");
+                    Wording.quoted(name) + " is a word that Java, Python or Go reserve: choose another name");
         }
     }
 
     private static void requireFlat(Type type) {
         if (nesting(type) > NESTING_MAX) {
-            throw new IllegalArgumentException(
-                    Wording.quoted(type.toString())
-                            + " is nested deeper than "
-                            + NESTING_MAX
-                            + " lists: no problem needs that");
+            throw new IllegalArgumentException(Wording.quoted(type.toString())
+                    + " is nested deeper than "
+                    + NESTING_MAX
+                    + " lists: no problem needs that");
         }
     }
 

@@ -16,19 +16,18 @@ import onsite.exercise.Slug;
 /// package names the lines that are left.
 public final class Skeleton {
     private static final String KIND = "problem";
-    private static final List<String> FILES =
-            List.of(
-                    PackageReader.PROBLEM,
-                    PackageReader.STATEMENT,
-                    PackageReader.INTERVIEW,
-                    PackageReader.EDITORIAL,
-                    PackageReader.TESTS,
-                    "submissions/accepted/Solution.java",
-                    "submissions/accepted/BruteForce.java",
-                    "submissions/accepted/solution.py",
-                    "submissions/accepted/solution.go",
-                    "submissions/wrong_answer/Overflows.java",
-                    "submissions/time_limit_exceeded/Slow.java");
+    private static final List<String> FILES = List.of(
+            PackageReader.PROBLEM,
+            PackageReader.STATEMENT,
+            PackageReader.INTERVIEW,
+            PackageReader.EDITORIAL,
+            PackageReader.TESTS,
+            "submissions/accepted/Solution.java",
+            "submissions/accepted/BruteForce.java",
+            "submissions/accepted/solution.py",
+            "submissions/accepted/solution.go",
+            "submissions/wrong_answer/Overflows.java",
+            "submissions/time_limit_exceeded/Slow.java");
 
     private Skeleton() {}
 
@@ -42,8 +41,7 @@ public final class Skeleton {
     public static Path write(String kind, Slug slug, Path contentRoot) throws IOException {
         if (!kind.equals(KIND)) {
             throw new IllegalArgumentException(
-                    Wording.quoted(kind)
-                            + " is not a kind of content that can be begun: write problem");
+                    Wording.quoted(kind) + " is not a kind of content that can be begun: write problem");
         }
         Path problems = contentRoot.resolve(Catalog.PROBLEMS);
         Path target = problems.resolve(slug.text());
@@ -68,8 +66,7 @@ public final class Skeleton {
     }
 
     private static IllegalArgumentException alreadyThere(Path target) {
-        return new IllegalArgumentException(
-                target + " is already there and is not overwritten: choose another slug");
+        return new IllegalArgumentException(target + " is already there and is not overwritten: choose another slug");
     }
 
     private static void writeFile(Path folder, String name) throws IOException {
@@ -77,8 +74,7 @@ public final class Skeleton {
         Files.createDirectories(file.getParent());
         try (InputStream in = Skeleton.class.getResourceAsStream("skeleton/" + name)) {
             if (in == null) {
-                throw new IllegalStateException(
-                        "the program's own file skeleton/" + name + " is missing");
+                throw new IllegalStateException("the program's own file skeleton/" + name + " is missing");
             }
             Files.copy(in, file);
         }

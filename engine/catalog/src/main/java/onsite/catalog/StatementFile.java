@@ -30,9 +30,7 @@ final class StatementFile {
         Set<String> inputs = new HashSet<>();
         List<Block> blocks = blocks(statement, mistakes);
         if (blocks.isEmpty()) {
-            mistakes.at(
-                    0,
-                    "the statement has no example: add a block that opens with ```example and closes with ```");
+            mistakes.at(0, "the statement has no example: add a block that opens with ```example and closes with ```");
         }
         if (blocks.size() > EXAMPLES_MAX) {
             mistakes.at(
@@ -49,9 +47,7 @@ final class StatementFile {
                 if (inputs.add(example.input())) {
                     examples.add(example);
                 } else {
-                    mistakes.at(
-                            block.line(),
-                            "this example has the input of an earlier one: leave one out");
+                    mistakes.at(block.line(), "this example has the input of an earlier one: leave one out");
                 }
             } catch (NotationException e) {
                 mistakes.at(block.line() + e.line() - 1, e.sentence());
@@ -77,7 +73,8 @@ final class StatementFile {
             boolean closed = i < lines.size();
             if (!closed) {
                 mistakes.at(
-                        start, "this block is never closed: end it with " + fence.get().marks());
+                        start,
+                        "this block is never closed: end it with " + fence.get().marks());
             }
             String kind = fence.get().kind();
             if (kind.equals("example")) {
@@ -85,9 +82,7 @@ final class StatementFile {
                     blocks.add(new Block(String.join("\n", lines.subList(start, i)), start + 1));
                 }
             } else if (Wording.nearest(kind, List.of("example")).isPresent()) {
-                mistakes.at(
-                        start,
-                        "the block's kind is " + Wording.quoted(kind) + ": did you mean example?");
+                mistakes.at(start, "the block's kind is " + Wording.quoted(kind) + ": did you mean example?");
             }
             i++;
         }

@@ -20,10 +20,10 @@ import onsite.exercise.Verdict;
 /// submission.
 final class SubmissionFolders {
     static final String NAME = "submissions";
-    private static final List<Verdict> EXPECTABLE =
-            Stream.of(Verdict.values()).filter(verdict -> verdict != Verdict.JUDGE_ERROR).toList();
-    private static final List<String> ACCEPTED_AT_LEAST =
-            List.of("Solution.java", "BruteForce.java");
+    private static final List<Verdict> EXPECTABLE = Stream.of(Verdict.values())
+            .filter(verdict -> verdict != Verdict.JUDGE_ERROR)
+            .toList();
+    private static final List<String> ACCEPTED_AT_LEAST = List.of("Solution.java", "BruteForce.java");
 
     private final Path shown;
     private final Diagnostics diagnostics;
@@ -49,23 +49,20 @@ final class SubmissionFolders {
             diagnostics.add(
                     shown,
                     e.line(),
-                    pack.has(NAME)
-                            ? e.sentence()
-                            : "there is no such folder: put solutions into accepted/ in it");
+                    pack.has(NAME) ? e.sentence() : "there is no such folder: put solutions into accepted/ in it");
         }
-        found.sort(
-                Comparator.comparing((Found f) -> f.submission().expected())
-                        .thenComparing(f -> f.submission().file()));
+        found.sort(Comparator.comparing((Found f) -> f.submission().expected())
+                .thenComparing(f -> f.submission().file()));
         return found;
     }
 
     private void readVerdict(Folder folder, String name) {
-        Optional<Verdict> verdict =
-                name.equals(PackagedSubmission.FOLLOW_UP)
-                        ? Optional.of(Verdict.ACCEPTED)
-                        : Verdict.ofFolder(name).filter(EXPECTABLE::contains);
+        Optional<Verdict> verdict = name.equals(PackagedSubmission.FOLLOW_UP)
+                ? Optional.of(Verdict.ACCEPTED)
+                : Verdict.ofFolder(name).filter(EXPECTABLE::contains);
         if (verdict.isEmpty()) {
-            List<String> names = new ArrayList<>(EXPECTABLE.stream().map(Verdict::folder).toList());
+            List<String> names =
+                    new ArrayList<>(EXPECTABLE.stream().map(Verdict::folder).toList());
             names.add(PackagedSubmission.FOLLOW_UP);
             diagnostics.add(
                     shown.resolve(name),
@@ -104,11 +101,7 @@ final class SubmissionFolders {
             String text = files.read(name);
             requireSubmittable(language.orElseThrow(), name, text);
             requireReason(file, verdict, text);
-            found.add(
-                    new Found(
-                            new PackagedSubmission(
-                                    files.path().resolve(name), language.get(), verdict),
-                            text));
+            found.add(new Found(new PackagedSubmission(files.path().resolve(name), language.get(), verdict), text));
         } catch (UnreadableException e) {
             diagnostics.add(file, e);
         } catch (IllegalArgumentException e) {
@@ -125,16 +118,14 @@ final class SubmissionFolders {
 
     private void requireReason(Path file, Verdict verdict, String text) {
         if (verdict == Verdict.WRONG_ANSWER && !commented(text)) {
-            diagnostics.add(
-                    file, 1, "nothing says why this is wrong: begin with a comment that does");
+            diagnostics.add(file, 1, "nothing says why this is wrong: begin with a comment that does");
         }
     }
 
     private static boolean commented(String text) {
         return text.lines()
                 .map(String::strip)
-                .anyMatch(line ->
-                        line.startsWith("//") || line.startsWith("/*") || line.startsWith("#"));
+                .anyMatch(line -> line.startsWith("//") || line.startsWith("/*") || line.startsWith("#"));
     }
 
     private void requireAccepted(Folder folder) {

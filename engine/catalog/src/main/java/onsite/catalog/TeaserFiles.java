@@ -16,14 +16,12 @@ public record TeaserFiles(Teaser teaser, List<Diagnostic> diagnostics) {
     static final String QUESTION = "question.txt";
     static final String PICTURE = "picture.svg";
 
-    private static final Pattern SVG =
-            Pattern.compile("(?s)<svg [^>]*viewBox=\"0 0 160 80\"[^>]*>(.*)</svg>");
+    private static final Pattern SVG = Pattern.compile("(?s)<svg [^>]*viewBox=\"0 0 160 80\"[^>]*>(.*)</svg>");
 
     /// Pictures go into pages as they are, so only plain shapes are allowed.
     private static final Pattern SHAPE =
-            Pattern.compile(
-                    "<(?:path|rect|circle|ellipse)(?:\\s+(?:class|d|x|y|width|height|r|rx|ry|cx|cy"
-                            + "|transform)=\"[\\w\\s.,()-]*\"){1,12}\\s*/>");
+            Pattern.compile("<(?:path|rect|circle|ellipse)(?:\\s+(?:class|d|x|y|width|height|r|rx|ry|cx|cy"
+                    + "|transform)=\"[\\w\\s.,()-]*\"){1,12}\\s*/>");
 
     public TeaserFiles {
         diagnostics = List.copyOf(diagnostics);
@@ -70,11 +68,7 @@ public record TeaserFiles(Teaser teaser, List<Diagnostic> diagnostics) {
         int length = text.codePointCount(0, text.length());
         if (length > Teaser.QUESTION_CHARACTERS_MAX) {
             throw new UnreadableException(
-                    1,
-                    "the question has "
-                            + length
-                            + " characters: shorten it to "
-                            + Teaser.QUESTION_CHARACTERS_MAX);
+                    1, "the question has " + length + " characters: shorten it to " + Teaser.QUESTION_CHARACTERS_MAX);
         }
         return text;
     }

@@ -24,9 +24,7 @@ final class TypeCheck {
             case Type.ArrayOf(Type element) -> elements(type, element, value);
             case Type.ListOf(Type element) -> elements(type, element, value);
             case Type.Nothing nothing ->
-                    value.isNull()
-                            ? null
-                            : sentence(value, " where nothing is answered: write null");
+                value.isNull() ? null : sentence(value, " where nothing is answered: write null");
         };
     }
 
@@ -55,9 +53,7 @@ final class TypeCheck {
                 if (!value.isNumber()) {
                     yield isNot(value, type);
                 }
-                yield Double.isFinite(value.doubleValue())
-                        ? null
-                        : sentence(value, " is beyond what a double holds");
+                yield Double.isFinite(value.doubleValue()) ? null : sentence(value, " is beyond what a double holds");
             }
             case BOOLEAN -> value.isBoolean() ? null : isNot(value, type);
             case STRING -> {
@@ -111,11 +107,10 @@ final class TypeCheck {
         if (mismatch != null) {
             return mismatch;
         }
-        boolean inside =
-                cycle.isIntegralNumber()
-                        && cycle.canConvertToInt()
-                        && cycle.intValue() >= 0
-                        && cycle.intValue() < values.size();
+        boolean inside = cycle.isIntegralNumber()
+                && cycle.canConvertToInt()
+                && cycle.intValue() >= 0
+                && cycle.intValue() < values.size();
         return inside
                 ? null
                 : sentence(
@@ -150,8 +145,7 @@ final class TypeCheck {
         }
         if (i > 0 && value.get(i - 1).isNull()) {
             place.add(i - 1);
-            return sentence(
-                    value.get(i - 1), " ends the tree: leave out the nulls after the last node");
+            return sentence(value.get(i - 1), " ends the tree: leave out the nulls after the last node");
         }
         return null;
     }
@@ -187,9 +181,7 @@ final class TypeCheck {
             place.add(node);
             JsonNode pair = value.get(node);
             if (!pair.isArray() || pair.size() != 2) {
-                return sentence(
-                        pair,
-                        " is not a node: write its value and an index or null, like [7,null]");
+                return sentence(pair, " is not a node: write its value and an index or null, like [7,null]");
             }
             place.add(0);
             String mismatch = scalar(Type.Scalar.INT, pair.get(0));
@@ -198,16 +190,13 @@ final class TypeCheck {
             }
             place.set(1, 1);
             JsonNode target = pair.get(1);
-            boolean inside =
-                    target.isIntegralNumber()
-                            && target.canConvertToInt()
-                            && target.intValue() >= 0
-                            && target.intValue() < value.size();
+            boolean inside = target.isIntegralNumber()
+                    && target.canConvertToInt()
+                    && target.intValue() >= 0
+                    && target.intValue() < value.size();
             if (!target.isNull() && !inside) {
                 return sentence(
-                        target,
-                        " is not the index of a node: write null or an index from 0 to "
-                                + (value.size() - 1));
+                        target, " is not the index of a node: write null or an index from 0 to " + (value.size() - 1));
             }
             place.clear();
         }
@@ -232,9 +221,7 @@ final class TypeCheck {
         }
         for (int node = 0; node < seen.length; node++) {
             if (!seen[node]) {
-                return sentence(
-                        graph,
-                        " has a node " + node + " that can't be reached from node 0: connect it");
+                return sentence(graph, " has a node " + node + " that can't be reached from node 0: connect it");
             }
         }
         return null;
@@ -256,9 +243,7 @@ final class TypeCheck {
             return "\"" + Wording.shortened(value.textValue()) + "\"";
         }
         if (value.isArray()) {
-            boolean plain =
-                    value.size() <= 8
-                            && value.valueStream().noneMatch(each -> each.isContainerNode());
+            boolean plain = value.size() <= 8 && value.valueStream().noneMatch(each -> each.isContainerNode());
             return plain
                     ? Wording.shortened(value.toString())
                     : "a list of " + value.size() + (value.size() == 1 ? " element" : " elements");

@@ -23,21 +23,19 @@ public final class Values {
     /// Why a value is no input of a signature: a list of arguments, or of a class's calls.
     public static Optional<String> inputMismatch(Signature signature, JsonNode input) {
         if (!input.isArray()) {
-            return Optional.of(
-                    TypeCheck.shown(input)
-                            + " is not an input: write a list of "
-                            + (signature instanceof Signature.Function ? "arguments" : "calls"));
+            return Optional.of(TypeCheck.shown(input)
+                    + " is not an input: write a list of "
+                    + (signature instanceof Signature.Function ? "arguments" : "calls"));
         }
         return switch (signature) {
             case Signature.Function(Method method, Signature.Answer answer) ->
-                    argumentsMismatch(method.name(), method.parameters(), input, 0);
+                argumentsMismatch(method.name(), method.parameters(), input, 0);
             case Signature.ClassOf type -> callsMismatch(type, input);
         };
     }
 
     /// Why a value is no answer to an input, which fits the signature itself.
-    public static Optional<String> answerMismatch(
-            Signature signature, JsonNode input, JsonNode answer) {
+    public static Optional<String> answerMismatch(Signature signature, JsonNode input, JsonNode answer) {
         return switch (signature) {
             case Signature.Function function -> mismatch(function.answerType(), answer);
             case Signature.ClassOf type -> resultsMismatch(type, input, answer);
@@ -54,27 +52,23 @@ public final class Values {
 
     private static Optional<String> callsMismatch(Signature.ClassOf type, JsonNode calls) {
         if (calls.isEmpty() || !calls.get(0).isArray()) {
-            return Optional.of(
-                    "the first element must be the list of arguments of " + type.name() + "(…)");
+            return Optional.of("the first element must be the list of arguments of " + type.name() + "(…)");
         }
-        Optional<String> constructor =
-                argumentsMismatch(type.name(), type.constructor(), calls.get(0), 0);
+        Optional<String> constructor = argumentsMismatch(type.name(), type.constructor(), calls.get(0), 0);
         if (constructor.isPresent()) {
             return constructor;
         }
         for (int i = 1; i < calls.size(); i++) {
             JsonNode call = calls.get(i);
             if (!call.isArray() || call.isEmpty() || !call.get(0).isTextual()) {
-                return Optional.of(
-                        TypeCheck.shown(call)
-                                + " is not a call: write a list like [\""
-                                + type.methods().getFirst().name()
-                                + "\", …]");
+                return Optional.of(TypeCheck.shown(call)
+                        + " is not a call: write a list like [\""
+                        + type.methods().getFirst().name()
+                        + "\", …]");
             }
             Optional<Method> method = type.method(call.get(0).textValue());
             if (method.isEmpty()) {
-                return Optional.of(
-                        type.name() + " has no method called " + TypeCheck.shown(call.get(0)));
+                return Optional.of(type.name() + " has no method called " + TypeCheck.shown(call.get(0)));
             }
             Optional<String> mismatch =
                     argumentsMismatch(method.get().name(), method.get().parameters(), call, 1);
@@ -85,27 +79,16 @@ public final class Values {
         return Optional.empty();
     }
 
-    private static Optional<String> resultsMismatch(
-            Signature.ClassOf type, JsonNode calls, JsonNode results) {
+    private static Optional<String> resultsMismatch(Signature.ClassOf type, JsonNode calls, JsonNode results) {
         int expected = calls.size() - 1;
         if (!results.isArray() || results.size() != expected) {
-            return Optional.of(
-                    TypeCheck.shown(results)
-                            + " is not a list of the results of "
-                            + expected
-                            + " calls");
+            return Optional.of(TypeCheck.shown(results) + " is not a list of the results of " + expected + " calls");
         }
         for (int i = 0; i < expected; i++) {
             Method method = type.method(calls.get(i + 1).get(0).textValue()).orElseThrow();
             Optional<String> mismatch = mismatch(method.result(), results.get(i));
             if (mismatch.isPresent()) {
-                return Optional.of(
-                        "the result of call "
-                                + (i + 1)
-                                + ", "
-                                + method.name()
-                                + ": "
-                                + mismatch.get());
+                return Optional.of("the result of call " + (i + 1) + ", " + method.name() + ": " + mismatch.get());
             }
         }
         return Optional.empty();
@@ -129,26 +112,18 @@ public final class Values {
     }
 
     static String wrongCount(String name, List<Parameter> parameters, int given) {
-        String wanted =
-                switch (parameters.size()) {
-                    case 0 -> "takes no argument";
-                    case 1 -> "takes 1 argument (" + parameters.getFirst() + ")";
-                    default ->
-                            "takes "
-                                    + parameters.size()
-                                    + " arguments ("
-                                    + String.join(
-                                            ", ",
-                                            parameters.stream().map(Parameter::toString).toList())
-                                    + ")";
-                };
-        return name
-                + " "
-                + wanted
-                + ", and "
-                + given
-                + " "
-                + (given == 1 ? "is" : "are")
-                + " given";
+        String wanted = switch (parameters.size()) {
+            case 0 -> "takes no argument";
+            case 1 -> "takes 1 argument (" + parameters.getFirst() + ")";
+            default ->
+                "takes "
+                        + parameters.size()
+                        + " arguments ("
+                        + String.join(
+                                ", ",
+                                parameters.stream().map(Parameter::toString).toList())
+                        + ")";
+        };
+        return name + " " + wanted + ", and " + given + " " + (given == 1 ? "is" : "are") + " given";
     }
 }

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CatalogTest {
-    @TempDir Path content;
+    @TempDir
+    Path content;
 
     @Test
     void problemsAreSortedBySlug() {
@@ -19,8 +20,7 @@ class CatalogTest {
         WrittenPackage.in(content, "lru-cache");
         Catalog catalog = Catalog.read(content);
         assertThat(catalog.diagnostics()).isEmpty();
-        assertThat(catalog.problems().keySet())
-                .containsExactly(new Slug("lru-cache"), new Slug("two-sum"));
+        assertThat(catalog.problems().keySet()).containsExactly(new Slug("lru-cache"), new Slug("two-sum"));
         assertThat(catalog.problem(new Slug("two-sum"))).map(Problem::name).hasValue("Two Sum");
         assertThat(catalog.problem(new Slug("three-sum"))).isEmpty();
     }
@@ -31,15 +31,13 @@ class CatalogTest {
         WrittenPackage.in(content, "broken").replace("problem.yaml", "easy", "trivial");
         Catalog catalog = Catalog.read(content);
         assertThat(catalog.problems().keySet()).containsExactly(new Slug("two-sum"));
-        assertThat(catalog.diagnostics())
-                .singleElement()
-                .satisfies(d -> {
-                    assertThat(d.file()).isEqualTo(Path.of("problems/broken/problem.yaml"));
-                    assertThat(d.line()).isEqualTo(2);
-                    assertThat(d.toString())
-                            .startsWith(
-                                    "problems/broken/problem.yaml:2: difficulty must be easy, medium or hard, not 'trivial'");
-                });
+        assertThat(catalog.diagnostics()).singleElement().satisfies(d -> {
+            assertThat(d.file()).isEqualTo(Path.of("problems/broken/problem.yaml"));
+            assertThat(d.line()).isEqualTo(2);
+            assertThat(d.toString())
+                    .startsWith(
+                            "problems/broken/problem.yaml:2: difficulty must be easy, medium or hard, not 'trivial'");
+        });
     }
 
     @Test

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DecksTest {
-    private static final String RIGHT =
-            """
+    private static final String RIGHT = """
             name: Tricks
             cards:
               - id: why-locks
@@ -53,7 +52,8 @@ class DecksTest {
                 answer: So.
             """;
 
-    @TempDir private Path content;
+    @TempDir
+    private Path content;
 
     @BeforeEach
     void writeARightDeck() {
@@ -106,11 +106,10 @@ class DecksTest {
 
         @Test
         void keepsEverySpaceOfCodeAndOutput() {
-            Card.Code code =
-                    Decks.read(content)
-                            .card(new Slug("what-prints"))
-                            .flatMap(Card::code)
-                            .orElseThrow();
+            Card.Code code = Decks.read(content)
+                    .card(new Slug("what-prints"))
+                    .flatMap(Card::code)
+                    .orElseThrow();
 
             assertThat(code.language()).isEqualTo(Language.PYTHON);
             assertThat(code.source()).isEqualTo("for i in range(2):\n    print(\" \", i)");
@@ -127,11 +126,10 @@ class DecksTest {
 
         @Test
         void takesATypedOutputWhateverItsEmptyEdges() {
-            Card.Code code =
-                    Decks.read(content)
-                            .card(new Slug("what-prints"))
-                            .flatMap(Card::code)
-                            .orElseThrow();
+            Card.Code code = Decks.read(content)
+                    .card(new Slug("what-prints"))
+                    .flatMap(Card::code)
+                    .orElseThrow();
 
             assertThat(code.isAnsweredBy("\n  0  \r\n  1\n\n")).isTrue();
             assertThat(code.isAnsweredBy("0\n  1")).isTrue();
@@ -154,21 +152,14 @@ class DecksTest {
             assertThat(decks.diagnostics())
                     .extracting(Diagnostic::toString)
                     .satisfiesExactly(
-                            first ->
-                                    assertThat(first)
-                                            .startsWith("cards/broken.yaml:3: this is not YAML"),
-                            second ->
-                                    assertThat(second)
-                                            .startsWith(
-                                                    "cards/notes.txt: 'notes.txt' is not the"
-                                                            + " file of a deck"));
+                            first -> assertThat(first).startsWith("cards/broken.yaml:3: this is not YAML"),
+                            second -> assertThat(second)
+                                    .startsWith("cards/notes.txt: 'notes.txt' is not the" + " file of a deck"));
         }
 
         @Test
         void ofAnIdUsedTwiceNamesBothPlaces() {
-            write(
-                    "also.yaml",
-                    """
+            write("also.yaml", """
                     name: Also
                     cards:
                       - id: why-locks
@@ -183,9 +174,8 @@ class DecksTest {
             assertThat(decks.diagnostics())
                     .singleElement()
                     .extracting(Diagnostic::toString)
-                    .isEqualTo(
-                            "cards/tricks.yaml:3: 'why-locks' is already used at"
-                                    + " cards/also.yaml:3: change one of them");
+                    .isEqualTo("cards/tricks.yaml:3: 'why-locks' is already used at"
+                            + " cards/also.yaml:3: change one of them");
         }
 
         @Test
@@ -215,10 +205,9 @@ class DecksTest {
 
             assertThat(Decks.read(content).diagnostics())
                     .extracting(Diagnostic::toString)
-                    .anySatisfy(mistake ->
-                            assertThat(mistake)
-                                    .startsWith("cards/tricks.yaml:" + line + ": ")
-                                    .contains(sentence));
+                    .anySatisfy(mistake -> assertThat(mistake)
+                            .startsWith("cards/tricks.yaml:" + line + ": ")
+                            .contains(sentence));
         }
 
         @Test

@@ -7,15 +7,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EquivalentMutantTest {
-    @TempDir Path content;
+    @TempDir
+    Path content;
 
     @Test
     void declarationsAreReadInOrderWithTheirLines() {
-        WrittenPackage pack =
-                WrittenPackage.in(content, "two-sum")
-                        .write(
-                                "mutants.yaml",
-                                """
+        WrittenPackage pack = WrittenPackage.in(content, "two-sum").write("mutants.yaml", """
                                 # none of these can be told apart
                                 - line: 'if (a  <  b) {'
                                   mutant: "if (a <= b) {"
@@ -28,8 +25,7 @@ class EquivalentMutantTest {
         assertThat(pack.mistakes()).isEmpty();
         assertThat(EquivalentMutant.list(pack.dir()))
                 .containsExactly(
-                        new EquivalentMutant(
-                                "if (a < b) {", "if (a <= b) {", "they are never equal", 2),
+                        new EquivalentMutant("if (a < b) {", "if (a <= b) {", "they are never equal", 2),
                         new EquivalentMutant("a++;", ";", "nobody reads it", 5));
     }
 
@@ -42,12 +38,10 @@ class EquivalentMutantTest {
 
     @Test
     void whatIsNotInOrderIsLeftOut() {
-        WrittenPackage pack =
-                WrittenPackage.in(content, "two-sum")
-                        .write("mutants.yaml", "- line: a\n- {line: a, mutant: b, reason: c}\n");
+        WrittenPackage pack = WrittenPackage.in(content, "two-sum")
+                .write("mutants.yaml", "- line: a\n- {line: a, mutant: b, reason: c}\n");
 
-        assertThat(EquivalentMutant.list(pack.dir()))
-                .containsExactly(new EquivalentMutant("a", "b", "c", 2));
+        assertThat(EquivalentMutant.list(pack.dir())).containsExactly(new EquivalentMutant("a", "b", "c", 2));
     }
 
     @Test

@@ -23,7 +23,8 @@ class GoFloorTest {
     void noSubmissionAsksForANewerGo() throws IOException {
         try (Stream<Path> files = Files.walk(content())) {
             List<String> found = new ArrayList<>();
-            List<Path> go = files.filter(file -> file.toString().endsWith(".go")).toList();
+            List<Path> go =
+                    files.filter(file -> file.toString().endsWith(".go")).toList();
             for (Path file : go) {
                 for (String mistake : newer(Files.readString(file))) {
                     found.add(content().relativize(file) + ":" + mistake);
@@ -52,10 +53,7 @@ class GoFloorTest {
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).replaceFirst("//.*", "");
             int number = i + 1;
-            NEWER_PACKAGE
-                    .matcher(line)
-                    .results()
-                    .forEach(m -> found.add(number + " " + m.group(1)));
+            NEWER_PACKAGE.matcher(line).results().forEach(m -> found.add(number + " " + m.group(1)));
             BUILTIN.matcher(line)
                     .results()
                     .filter(m -> !source.contains("func " + m.group(1) + "("))

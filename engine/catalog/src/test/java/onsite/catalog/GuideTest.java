@@ -19,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What lies beside the packages: read with the same care, and never in the way of the problems.
 class GuideTest {
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             problems: {hash-tables: 20, linked-lists: 10}
             percent: {easy: 30, medium: 60, hard: 10}
             topics:
             """;
 
-    @TempDir private Path content;
+    @TempDir
+    private Path content;
 
     @BeforeEach
     void writeProblems() {
@@ -48,14 +48,11 @@ class GuideTest {
         return catalog.guideDiagnostics().stream().map(Diagnostic::toString).toList();
     }
 
-    private void assertMistake(String file, String text, String beginning, String... parts)
-            throws IOException {
-        assertThat(mistakes(file, text))
-                .singleElement()
-                .satisfies(mistake -> {
-                    assertThat(mistake).startsWith(beginning);
-                    assertThat(mistake).contains(parts);
-                });
+    private void assertMistake(String file, String text, String beginning, String... parts) throws IOException {
+        assertThat(mistakes(file, text)).singleElement().satisfies(mistake -> {
+            assertThat(mistake).startsWith(beginning);
+            assertThat(mistake).contains(parts);
+        });
     }
 
     private static String topic(String id, String rest) {
@@ -66,23 +63,16 @@ class GuideTest {
     class TheRoadmap {
         @Test
         void problemBelongsToTheTopicsItNeedsLast() throws IOException {
-            Roadmap roadmap =
-                    read(
-                                    "roadmap.yaml",
-                                    HEAD
-                                            + topic(
-                                                    "hashing",
-                                                    "prerequisites: [arrays], topics: [hash-map]")
-                                            + topic("arrays", "topics: [arrays]"))
-                            .roadmap()
-                            .orElseThrow();
-            assertThat(roadmap.topics())
-                    .extracting(Roadmap.Topic::id)
-                    .containsExactly("arrays", "hashing");
-            assertThat(roadmap.topic("hashing").orElseThrow().problems())
-                    .containsExactly(new Slug("two-sum"));
-            assertThat(roadmap.topic("arrays").orElseThrow().problems())
-                    .containsExactly(new Slug("only-arrays"));
+            Roadmap roadmap = read(
+                            "roadmap.yaml",
+                            HEAD
+                                    + topic("hashing", "prerequisites: [arrays], topics: [hash-map]")
+                                    + topic("arrays", "topics: [arrays]"))
+                    .roadmap()
+                    .orElseThrow();
+            assertThat(roadmap.topics()).extracting(Roadmap.Topic::id).containsExactly("arrays", "hashing");
+            assertThat(roadmap.topic("hashing").orElseThrow().problems()).containsExactly(new Slug("two-sum"));
+            assertThat(roadmap.topic("arrays").orElseThrow().problems()).containsExactly(new Slug("only-arrays"));
             assertThat(roadmap.targets().problems())
                     .containsEntry(Category.HASH_TABLES, 20)
                     .doesNotContainKey(Category.STACKS_AND_QUEUES);
@@ -91,18 +81,13 @@ class GuideTest {
 
         @Test
         void problemThatATopicNamesBelongsToItAsWell() throws IOException {
-            Roadmap roadmap =
-                    read(
-                                    "roadmap.yaml",
-                                    HEAD
-                                            + topic(
-                                                    "arrays",
-                                                    "topics: [arrays], problems: [two-sum]")
-                                            + topic(
-                                                    "hashing",
-                                                    "prerequisites: [arrays], topics: [hash-map]"))
-                            .roadmap()
-                            .orElseThrow();
+            Roadmap roadmap = read(
+                            "roadmap.yaml",
+                            HEAD
+                                    + topic("arrays", "topics: [arrays], problems: [two-sum]")
+                                    + topic("hashing", "prerequisites: [arrays], topics: [hash-map]"))
+                    .roadmap()
+                    .orElseThrow();
             assertThat(roadmap.topic("arrays").orElseThrow().problems()).hasSize(2);
             assertThat(roadmap.topic("hashing").orElseThrow().problems()).hasSize(1);
         }
@@ -156,7 +141,8 @@ class GuideTest {
                     .replace("problem.yaml", "easy", "trivial");
             Guide guide = read("roadmap.yaml", HEAD + topic("tries", "topics: [trie]"));
             assertThat(Catalog.read(content).guideDiagnostics()).isEmpty();
-            assertThat(guide.roadmap().orElseThrow().topics().getFirst().problems()).isEmpty();
+            assertThat(guide.roadmap().orElseThrow().topics().getFirst().problems())
+                    .isEmpty();
         }
 
         @Test
@@ -189,17 +175,14 @@ class GuideTest {
 
         @Test
         void unknownCategoryAndCountAreRefused() throws IOException {
-            assertThat(
-                            mistakes(
-                                    "roadmap.yaml",
-                                    HEAD.replace("linked-lists: 10", "linked-list: 10")
-                                                    .replace("hash-tables: 20", "hash-tables: many")
-                                            + topic("a", "topics: [arrays]")))
+            assertThat(mistakes(
+                            "roadmap.yaml",
+                            HEAD.replace("linked-lists: 10", "linked-list: 10")
+                                            .replace("hash-tables: 20", "hash-tables: many")
+                                    + topic("a", "topics: [arrays]")))
                     .hasSize(2)
                     .anySatisfy(m -> assertThat(m).contains("did you mean linked-lists?"))
-                    .anySatisfy(m ->
-                            assertThat(m)
-                                    .contains("must be a whole number from 1 to 9999, not 'many'"));
+                    .anySatisfy(m -> assertThat(m).contains("must be a whole number from 1 to 9999, not 'many'"));
         }
 
         @Test
@@ -223,11 +206,7 @@ class GuideTest {
 
         @Test
         void topicsAndProblemsAreTakenTogether() throws IOException {
-            Guide guide =
-                    read(
-                            FILE,
-                            HEAD
-                                    + """
+            Guide guide = read(FILE, HEAD + """
                                       - id: google
                                         name: Google
                                         indications:
@@ -241,28 +220,18 @@ class GuideTest {
 
         @Test
         void indicationWithoutProblemsIsNamed() throws IOException {
-            assertMistake(
-                    FILE,
-                    HEAD
-                            + """
+            assertMistake(FILE, HEAD + """
                               - id: google
                                 name: Google
                                 indications:
                                   - {about: maps, chapter: Tips, topics: [heap]}
-                            """,
-                    "companies/tags.yaml:5: ",
-                    "no problem is about this");
+                            """, "companies/tags.yaml:5: ", "no problem is about this");
         }
 
         @Test
         void companyGivenTwiceIsNamed() throws IOException {
-            String google =
-                    "  - {id: google, name: G, indications: [{about: a, chapter: T, topics: [arrays]}]}\n";
-            assertMistake(
-                    FILE,
-                    HEAD + google + google,
-                    "companies/tags.yaml:3: ",
-                    "already used on line 2");
+            String google = "  - {id: google, name: G, indications: [{about: a, chapter: T, topics: [arrays]}]}\n";
+            assertMistake(FILE, HEAD + google + google, "companies/tags.yaml:3: ", "already used on line 2");
         }
 
         @Test
@@ -276,19 +245,20 @@ class GuideTest {
     class TheCoverage {
         @Test
         void problemsStayInTheirOrderAndMayBeMissing() throws IOException {
-            Guide guide =
-                    read(
-                            "guide-coverage.yaml",
-                            """
+            Guide guide = read("guide-coverage.yaml", """
                             sections:
                               - chapter: C
                                 name: N
                                 items: [{name: I, problems: [two-sum, later-one]}]
                             """);
-            assertThat(guide.coverage().orElseThrow().sections().getFirst().items().getFirst())
+            assertThat(guide.coverage()
+                            .orElseThrow()
+                            .sections()
+                            .getFirst()
+                            .items()
+                            .getFirst())
                     .satisfies(item ->
-                            assertThat(item.problems())
-                                    .containsExactly(new Slug("two-sum"), new Slug("later-one")));
+                            assertThat(item.problems()).containsExactly(new Slug("two-sum"), new Slug("later-one")));
         }
 
         @Test

@@ -18,8 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 class HostilePackageTest {
     private static final int MIB = 1 << 20;
 
-    @TempDir Path content;
-    @TempDir Path elsewhere;
+    @TempDir
+    Path content;
+
+    @TempDir
+    Path elsewhere;
+
     private WrittenPackage pack;
 
     @BeforeEach
@@ -64,8 +68,7 @@ class HostilePackageTest {
 
     @Test
     void tagsThatNameClassesAreRefused() {
-        pack.replace(
-                "problem.yaml", "name: Two Sum", "name: !!javax.script.ScriptEngineManager [a]");
+        pack.replace("problem.yaml", "name: Two Sum", "name: !!javax.script.ScriptEngineManager [a]");
         assertRefused("problem.yaml:1: ", "tags are not allowed");
     }
 
@@ -197,8 +200,7 @@ class HostilePackageTest {
     @Test
     void linkWithinThePackageIsFollowed() throws IOException {
         pack.without("submissions/accepted/BruteForce.java");
-        Files.createSymbolicLink(
-                pack.file("submissions/accepted/BruteForce.java"), Path.of("Solution.java"));
+        Files.createSymbolicLink(pack.file("submissions/accepted/BruteForce.java"), Path.of("Solution.java"));
         assertThat(pack.mistakes()).isEmpty();
     }
 
@@ -211,10 +213,8 @@ class HostilePackageTest {
 
     @Test
     void linksInACircleAreRefused() throws IOException {
-        Files.createSymbolicLink(
-                pack.file("submissions/run_time_error"), Path.of("output_limit_exceeded"));
-        Files.createSymbolicLink(
-                pack.file("submissions/output_limit_exceeded"), Path.of("run_time_error"));
+        Files.createSymbolicLink(pack.file("submissions/run_time_error"), Path.of("output_limit_exceeded"));
+        Files.createSymbolicLink(pack.file("submissions/output_limit_exceeded"), Path.of("run_time_error"));
         assertRefused("submissions/run_time_error: ", "a link that leads back to itself");
     }
 
@@ -228,8 +228,7 @@ class HostilePackageTest {
     @Test
     void linkedSubmissionsFolderIsRefused() throws IOException {
         Files.createDirectories(elsewhere.resolve("runs"));
-        Files.createSymbolicLink(
-                pack.file("submissions/run_time_error"), elsewhere.resolve("runs"));
+        Files.createSymbolicLink(pack.file("submissions/run_time_error"), elsewhere.resolve("runs"));
         assertRefused("submissions/run_time_error: ", "a link that leaves the folder");
     }
 
@@ -240,8 +239,7 @@ class HostilePackageTest {
         assertThat(Catalog.read(content).problems()).hasSize(2);
         assertThat(Catalog.read(content).diagnostics())
                 .singleElement()
-                .hasToString(
-                        "problems/outside: this is a link that leaves the folder: put the file itself here");
+                .hasToString("problems/outside: this is a link that leaves the folder: put the file itself here");
     }
 
     @Test
@@ -257,10 +255,10 @@ class HostilePackageTest {
         pack.without("editorial.md");
         Path mkfifo = Path.of("/usr/bin/mkfifo");
         assumeTrue(Files.isExecutable(mkfifo), "pipes can be made here");
-        int status =
-                new ProcessBuilder(mkfifo.toString(), pack.file("editorial.md").toString())
-                        .start()
-                        .waitFor();
+        int status = new ProcessBuilder(
+                        mkfifo.toString(), pack.file("editorial.md").toString())
+                .start()
+                .waitFor();
         assumeTrue(status == 0, "the pipe was made");
         assertRefused("editorial.md: ", "a device or a pipe");
     }

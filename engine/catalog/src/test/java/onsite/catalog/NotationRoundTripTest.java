@@ -44,18 +44,10 @@ class NotationRoundTripTest {
     void exampleOfAFunctionComesBack(long seed) {
         var values = new RandomValues(seed);
         Signature.Function function = values.function();
-        var example =
-                new Example(
-                        values.input(function), values.value(function.answerType()), "Why.\n\nSo.");
+        var example = new Example(values.input(function), values.value(function.answerType()), "Why.\n\nSo.");
         String shown = Notation.showInput(function, example.input());
-        assertThat(
-                        Notation.parseExample(
-                                function,
-                                shown
-                                        + "\nanswer = "
-                                        + example.answer()
-                                        + "\n\n"
-                                        + example.explanation()))
+        assertThat(Notation.parseExample(
+                        function, shown + "\nanswer = " + example.answer() + "\n\n" + example.explanation()))
                 .isEqualTo(example);
     }
 
@@ -68,7 +60,8 @@ class NotationRoundTripTest {
         var results = new StringBuilder("[");
         JsonNode calls = Json.read(input).orElseThrow();
         for (int i = 1; i < calls.size(); i++) {
-            Type result = type.method(calls.get(i).get(0).textValue()).orElseThrow().result();
+            Type result =
+                    type.method(calls.get(i).get(0).textValue()).orElseThrow().result();
             results.append(i > 1 ? "," : "").append(values.value(result));
         }
         String answer = results.append(']').toString();
@@ -107,11 +100,9 @@ class NotationRoundTripTest {
         try {
             List<String> inputs = Notation.parseInputs(signature, sample, text.toString());
             assertThat(inputs)
-                    .allSatisfy(input ->
-                            assertThat(
-                                            Values.inputMismatch(
-                                                    signature, Json.read(input).orElseThrow()))
-                                    .isEmpty());
+                    .allSatisfy(input -> assertThat(Values.inputMismatch(
+                                    signature, Json.read(input).orElseThrow()))
+                            .isEmpty());
         } catch (NotationException e) {
             assertThat(e.sentence()).isNotBlank();
             assertThat(e.line())

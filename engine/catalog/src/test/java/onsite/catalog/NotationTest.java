@@ -14,13 +14,10 @@ import org.junit.jupiter.api.Test;
 
 class NotationTest {
     private static final Signature TWO_SUM = function("twoSum(nums: int[], target: int) -> int[]");
-    private static final Signature CACHE =
-            new Signature.ClassOf(
-                    "LRUCache",
-                    Signature.parseParameters("capacity: int"),
-                    List.of(
-                            Method.parse("get(key: int) -> int"),
-                            Method.parse("put(key: int, value: int)")));
+    private static final Signature CACHE = new Signature.ClassOf(
+            "LRUCache",
+            Signature.parseParameters("capacity: int"),
+            List.of(Method.parse("get(key: int) -> int"), Method.parse("put(key: int, value: int)")));
 
     private static Signature function(String text) {
         return new Signature.Function(Method.parse(text), new Answer.Returned());
@@ -31,12 +28,11 @@ class NotationTest {
     private static final Signature FIND = function("find(text: string, on: boolean) -> int");
 
     /// An input of the problem, for error messages.
-    private static final Map<Signature, String> SAMPLES =
-            Map.of(
-                    TWO_SUM, "[[2,7,11,15],9]",
-                    REVERSE, "[[3,2,0]]",
-                    DEPTH, "[[4,7,2,null,5]]",
-                    FIND, "[\"login\",true]");
+    private static final Map<Signature, String> SAMPLES = Map.of(
+            TWO_SUM, "[[2,7,11,15],9]",
+            REVERSE, "[[3,2,0]]",
+            DEPTH, "[[4,7,2,null,5]]",
+            FIND, "[\"login\",true]");
 
     private static void assertRead(Signature signature, String text, String... inputs) {
         assertThat(Notation.parseInputs(signature, SAMPLES.getOrDefault(signature, "[]"), text))
@@ -44,15 +40,11 @@ class NotationTest {
     }
 
     private static void assertRefused(Signature signature, String text, int line, String sentence) {
-        assertThatThrownBy(() ->
-                        Notation.parseInputs(
-                                signature, SAMPLES.getOrDefault(signature, "[]"), text))
-                .isInstanceOfSatisfying(
-                        NotationException.class,
-                        e -> {
-                            assertThat(e.sentence()).isEqualTo(sentence);
-                            assertThat(e.line()).as(e.sentence()).isEqualTo(line);
-                        });
+        assertThatThrownBy(() -> Notation.parseInputs(signature, SAMPLES.getOrDefault(signature, "[]"), text))
+                .isInstanceOfSatisfying(NotationException.class, e -> {
+                    assertThat(e.sentence()).isEqualTo(sentence);
+                    assertThat(e.line()).as(e.sentence()).isEqualTo(line);
+                });
     }
 
     @Test
@@ -85,18 +77,12 @@ class NotationTest {
     @Test
     void severalInputsFollowEachOther() {
         assertRead(TWO_SUM, "[2,7]\n9\n[3,3]\n6", "[[2,7],9]", "[[3,3],6]");
-        assertRead(
-                TWO_SUM,
-                "nums = [2,7]\ntarget = 9\n\nnums = [3,3]\ntarget = 6",
-                "[[2,7],9]",
-                "[[3,3],6]");
+        assertRead(TWO_SUM, "nums = [2,7]\ntarget = 9\n\nnums = [3,3]\ntarget = 6", "[[2,7],9]", "[[3,3],6]");
     }
 
     @Test
     void examplesOfAnotherSiteAreReadWithoutTheirAnswers() {
-        assertRead(
-                TWO_SUM,
-                """
+        assertRead(TWO_SUM, """
                 Example 1:
 
                 Input: nums = [2,7,11,15], target = 9
@@ -106,9 +92,7 @@ class NotationTest {
 
                 Input: nums = [3,2,4], target = 6
                 Output: [1,2]
-                """,
-                "[[2,7,11,15],9]",
-                "[[3,2,4],6]");
+                """, "[[2,7,11,15],9]", "[[3,2,4],6]");
         assertRead(TWO_SUM, "nums = [2,7]\ntarget = 9\nanswer = [0,1]", "[[2,7],9]");
     }
 
@@ -123,9 +107,7 @@ class NotationTest {
 
     @Test
     void examplesOfAClassAreReadWithoutTheirAnswers() {
-        assertRead(
-                CACHE,
-                """
+        assertRead(CACHE, """
                 Input
                 ["LRUCache","get"]
                 [[2],[1]]
@@ -134,8 +116,7 @@ class NotationTest {
 
                 Explanation
                 Nothing is cached yet.
-                """,
-                "[[2],[\"get\",1]]");
+                """, "[[2],[\"get\",1]]");
         assertRefused(CACHE, "[]\n[]", 1, "expected at least one input");
     }
 
@@ -181,13 +162,9 @@ class NotationTest {
     void rowOfAGridMayBeAListOfCharacters() {
         Method islands = Method.parse("islands(grid: string[]) -> int");
         String pasted = "grid = [[\"1\",\"0\"],[\"0\",\"1\"]]";
+        assertRead(new Signature.Function(islands, new Answer.Returned()), pasted, "[[\"10\",\"01\"]]");
         assertRead(
-                new Signature.Function(islands, new Answer.Returned()),
-                pasted,
-                "[[\"10\",\"01\"]]");
-        assertRead(
-                new Signature.Function(
-                        islands.withLetters(Map.of("#", "1", ".", "0")), new Answer.Returned()),
+                new Signature.Function(islands.withLetters(Map.of("#", "1", ".", "0")), new Answer.Returned()),
                 pasted,
                 "[[\"#.\",\".#\"]]");
     }
@@ -218,10 +195,8 @@ class NotationTest {
     @Test
     void whatHasNoEndIsNamed() {
         String expected = "expected nums and target, as in nums = [2,7,11,15], target = 9";
-        assertRefused(
-                TWO_SUM, "nums = [[2]\n9", 1, "nums has a [ that's never closed: " + expected);
-        assertRefused(
-                TWO_SUM, "[2]\n\"abc", 2, "an argument has a \" that's never closed: " + expected);
+        assertRefused(TWO_SUM, "nums = [[2]\n9", 1, "nums has a [ that's never closed: " + expected);
+        assertRefused(TWO_SUM, "[2]\n\"abc", 2, "an argument has a \" that's never closed: " + expected);
         assertRefused(TWO_SUM, "nums =", 1, "nums has no value: " + expected);
     }
 
@@ -236,14 +211,11 @@ class NotationTest {
 
     @Test
     void callsMayHaveTheNamesThatMostPeopleKnow() {
-        var sums =
-                new Signature.ClassOf(
-                        "RangeSums",
-                        Signature.parseParameters("values: int[]"),
-                        List.of(
-                                Method.parse("sum(first: int, last: int) -> long")
-                                        .knownAs("sumRange")),
-                        Optional.of("NumArray"));
+        var sums = new Signature.ClassOf(
+                "RangeSums",
+                Signature.parseParameters("values: int[]"),
+                List.of(Method.parse("sum(first: int, last: int) -> long").knownAs("sumRange")),
+                Optional.of("NumArray"));
         String input = "[[[5,-2]],[\"sum\",0,1]]";
         assertRead(sums, "[\"NumArray\",\"sumRange\"]\n[[[5,-2]],[0,1]]", input);
         assertRead(sums, "NumArray([5,-2])\nsumRange(0, 1)", input);
@@ -258,30 +230,18 @@ class NotationTest {
         assertRefused(CACHE, "[\"LRUCache\",\"put\"]\n[[2]]", 1, form);
         assertRefused(CACHE, "[\"LRUCache\",\"put\"]", 1, form);
         assertRefused(
-                CACHE,
-                "LRUCache(2)\nputs(1)",
-                2,
-                "LRUCache has no method 'puts': write get, put; did you mean put?");
+                CACHE, "LRUCache(2)\nputs(1)", 2, "LRUCache has no method 'puts': write get, put; did you mean put?");
+        assertRefused(CACHE, "LRUCache(2)\nput(1)", 2, "put takes 2 arguments (key: int, value: int), and 1 is given");
         assertRefused(
-                CACHE,
-                "LRUCache(2)\nput(1)",
-                2,
-                "put takes 2 arguments (key: int, value: int), and 1 is given");
-        assertRefused(
-                CACHE,
-                "LRUCache(2)\nget(\"a\")",
-                2,
-                "key: \"a\" is not of type int: write a whole number like 42");
+                CACHE, "LRUCache(2)\nget(\"a\")", 2, "key: \"a\" is not of type int: write a whole number like 42");
         assertRefused(CACHE, "LRUCache(2)\nget(1", 2, "the call of get has no closing parenthesis");
         assertRefused(CACHE, "LRUCache(2)\nget(,1)", 2, "argument 1 of get has no value");
     }
 
     @Test
     void exampleOfAFunctionHasAnAnswerAndAnExplanation() {
-        assertThat(
-                        Notation.parseExample(
-                                TWO_SUM,
-                                "\nnums = [2,7]\ntarget = 9\nanswer = [0, 1]\n  \nBecause.\n\nReally.\n"))
+        assertThat(Notation.parseExample(
+                        TWO_SUM, "\nnums = [2,7]\ntarget = 9\nanswer = [0, 1]\n  \nBecause.\n\nReally.\n"))
                 .isEqualTo(new Example("[[2,7],9]", "[0,1]", "Because.\n\nReally."));
     }
 
@@ -299,8 +259,7 @@ class NotationTest {
 
     @Test
     void inputIsShownAsItIsWritten() {
-        assertThat(Notation.showInput(TWO_SUM, "[[2,7,11,15],9]"))
-                .isEqualTo("nums = [2,7,11,15]\ntarget = 9");
+        assertThat(Notation.showInput(TWO_SUM, "[[2,7,11,15],9]")).isEqualTo("nums = [2,7,11,15]\ntarget = 9");
         assertThat(Notation.showInput(CACHE, "[[2],[\"put\",1,1],[\"get\",1]]"))
                 .isEqualTo("LRUCache(2)\nput(1, 1)\nget(1)");
     }
@@ -318,12 +277,9 @@ class NotationTest {
 
     @Test
     void whatWasShortenedIsShownAsFarAsItGoes() {
-        assertThat(Notation.showInput(TWO_SUM, "[[2,7,11…"))
-                .isEqualTo("nums = [2,7,11…\ntarget = …");
-        assertThat(Notation.showInput(TWO_SUM, "[[2,7,11],4…"))
-                .isEqualTo("nums = [2,7,11]\ntarget = 4…");
-        assertThat(Notation.showInput(CACHE, "[[2],[\"put\",1,…"))
-                .isEqualTo("LRUCache(2)\n[\"put\",1,…");
+        assertThat(Notation.showInput(TWO_SUM, "[[2,7,11…")).isEqualTo("nums = [2,7,11…\ntarget = …");
+        assertThat(Notation.showInput(TWO_SUM, "[[2,7,11],4…")).isEqualTo("nums = [2,7,11]\ntarget = 4…");
+        assertThat(Notation.showInput(CACHE, "[[2],[\"put\",1,…")).isEqualTo("LRUCache(2)\n[\"put\",1,…");
         assertThat(Notation.showInput(CACHE, "[[2…")).isEqualTo("[2…");
     }
 
@@ -347,11 +303,7 @@ class NotationTest {
                 " ".repeat(5_000_000),
                 1,
                 "the input has 5000000 characters, and at most 4194304 are read: use a smaller one");
-        for (String value :
-                List.of(
-                        "[".repeat(100_000) + "]".repeat(100_000),
-                        "1e999999999",
-                        "9".repeat(399))) {
+        for (String value : List.of("[".repeat(100_000) + "]".repeat(100_000), "1e999999999", "9".repeat(399))) {
             assertThatThrownBy(() -> Notation.parseInputs(TWO_SUM, "[[1],1]", "[1]\n" + value))
                     .isInstanceOf(NotationException.class);
         }

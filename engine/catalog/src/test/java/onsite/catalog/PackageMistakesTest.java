@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every mistake is told with its file, its line, the offending value and the way out.
 class PackageMistakesTest {
-    @TempDir Path content;
+    @TempDir
+    Path content;
+
     private WrittenPackage pack;
 
     @BeforeEach
@@ -54,9 +56,7 @@ class PackageMistakesTest {
 
         @Test
         void mutantThatIsDeclaredTwiceIsRefused() {
-            pack.write(
-                    "mutants.yaml",
-                    """
+            pack.write("mutants.yaml", """
                     - {line: a b, mutant: b, reason: c}
                     - {line: a  b, mutant: b, reason: d}
                     """);
@@ -94,8 +94,7 @@ class PackageMistakesTest {
         void exampleThatIsNeverClosedIsRefused() {
             pack.write("statement.md", "Find.\n\n```example\nnums = [1]\n");
             assertThat(pack.mistakes())
-                    .anySatisfy(m ->
-                            assertThat(m).startsWith("statement.md:3: this block is never closed"));
+                    .anySatisfy(m -> assertThat(m).startsWith("statement.md:3: this block is never closed"));
         }
 
         @Test
@@ -120,8 +119,7 @@ class PackageMistakesTest {
         @ValueSource(strings = {"clarifications", "hints", "followUps", "signals"})
         void everyPartIsNeeded(String key) {
             pack.replace("interview.yaml", key + ":", "x" + key + "x:");
-            assertThat(pack.mistakes())
-                    .anySatisfy(m -> assertThat(m).contains(key + " is missing"));
+            assertThat(pack.mistakes()).anySatisfy(m -> assertThat(m).contains(key + " is missing"));
         }
 
         @Test
@@ -145,8 +143,7 @@ class PackageMistakesTest {
         @Test
         void hintWithAColonThatBecameAMappingIsExplained() {
             pack.replace("interview.yaml", "- Look it up.", "- First: look it up.");
-            pack.assertMistake(
-                    "interview.yaml:5: ", "element 1 of hints must be text, not a mapping");
+            pack.assertMistake("interview.yaml:5: ", "element 1 of hints must be text, not a mapping");
         }
     }
 
@@ -177,8 +174,7 @@ class PackageMistakesTest {
         @Test
         void strangeFileIsAskedAfter() {
             pack.write("statment.md", "x");
-            pack.assertMistake(
-                    "statment.md: ", "does not belong to a package", "did you mean statement.md?");
+            pack.assertMistake("statment.md: ", "does not belong to a package", "did you mean statement.md?");
         }
 
         @Test
@@ -196,10 +192,7 @@ class PackageMistakesTest {
         @Test
         void unknownLanguageIsRefused() {
             pack.write("submissions/accepted/solution.rs", "fn main() {}\n");
-            pack.assertMistake(
-                    "submissions/accepted/solution.rs: ",
-                    "in no known language",
-                    ".java, .py, .go");
+            pack.assertMistake("submissions/accepted/solution.rs: ", "in no known language", ".java, .py, .go");
         }
 
         @Test
@@ -235,21 +228,19 @@ class PackageMistakesTest {
         @Test
         void folderInPlaceOfASubmissionIsRefused() {
             pack.write("submissions/accepted/More.java/A.java", "x");
-            pack.assertMistake(
-                    "submissions/accepted/More.java: ", "a folder where a file is expected");
+            pack.assertMistake("submissions/accepted/More.java: ", "a folder where a file is expected");
         }
 
         @Test
         void fileInPlaceOfTheSubmissionsIsRefused() {
-            for (String name :
-                    java.util.List.of(
-                            "accepted/Solution.java",
-                            "accepted/BruteForce.java",
-                            "accepted/solution.py",
-                            "accepted",
-                            "wrong_answer/lost.go",
-                            "wrong_answer",
-                            "")) {
+            for (String name : java.util.List.of(
+                    "accepted/Solution.java",
+                    "accepted/BruteForce.java",
+                    "accepted/solution.py",
+                    "accepted",
+                    "wrong_answer/lost.go",
+                    "wrong_answer",
+                    "")) {
                 pack.without("submissions/" + name);
             }
             pack.write("submissions", "x");

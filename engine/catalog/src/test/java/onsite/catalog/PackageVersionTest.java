@@ -11,7 +11,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The version changes with what verdicts depend on, and with nothing else.
 class PackageVersionTest {
-    @TempDir Path content;
+    @TempDir
+    Path content;
+
     private WrittenPackage pack;
     private String before = "";
 

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PackagedSubmissionTest {
-    @TempDir Path content;
+    @TempDir
+    Path content;
 
     @Test
     void folderIsTheVerdictAndEndingTheLanguage() {
@@ -17,18 +18,11 @@ class PackagedSubmissionTest {
         Path accepted = dir.resolve("submissions/accepted");
         assertThat(PackagedSubmission.list(dir))
                 .containsExactly(
+                        new PackagedSubmission(accepted.resolve("BruteForce.java"), Language.JAVA, Verdict.ACCEPTED),
+                        new PackagedSubmission(accepted.resolve("Solution.java"), Language.JAVA, Verdict.ACCEPTED),
+                        new PackagedSubmission(accepted.resolve("solution.py"), Language.PYTHON, Verdict.ACCEPTED),
                         new PackagedSubmission(
-                                accepted.resolve("BruteForce.java"),
-                                Language.JAVA,
-                                Verdict.ACCEPTED),
-                        new PackagedSubmission(
-                                accepted.resolve("Solution.java"), Language.JAVA, Verdict.ACCEPTED),
-                        new PackagedSubmission(
-                                accepted.resolve("solution.py"), Language.PYTHON, Verdict.ACCEPTED),
-                        new PackagedSubmission(
-                                dir.resolve("submissions/wrong_answer/lost.go"),
-                                Language.GO,
-                                Verdict.WRONG_ANSWER));
+                                dir.resolve("submissions/wrong_answer/lost.go"), Language.GO, Verdict.WRONG_ANSWER));
     }
 
     @Test

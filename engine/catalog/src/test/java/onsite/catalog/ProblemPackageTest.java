@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProblemPackageTest {
-    @TempDir Path content;
+    @TempDir
+    Path content;
+
     private WrittenPackage pack;
 
     @BeforeEach
@@ -40,10 +42,8 @@ class ProblemPackageTest {
         assertThat(problem.checker()).isEqualTo(new Checker.Unordered());
         assertThat(problem.limits()).isEqualTo(Limits.DEFAULT);
         assertThat(problem.complexity().time()).isEqualTo(Growth.LINEAR);
-        assertThat(problem.examples())
-                .containsExactly(new Example("[[2,7,11,15],9]", "[0,1]", "Together they are 9."));
-        assertThat(problem.interview().clarifications())
-                .containsExactly(new Question("Sorted?", "No.", List.of()));
+        assertThat(problem.examples()).containsExactly(new Example("[[2,7,11,15],9]", "[0,1]", "Together they are 9."));
+        assertThat(problem.interview().clarifications()).containsExactly(new Question("Sorted?", "No.", List.of()));
         assertThat(problem.interview().followUps())
                 .containsExactly(new Question("A stream?", "Keep a map.", List.of()));
         assertThat(problem.interview().hints()).containsExactly("Look it up.");
@@ -55,9 +55,7 @@ class ProblemPackageTest {
 
     @Test
     void limitsAreReadWithTheirUnits() {
-        pack.write(
-                "problem.yaml",
-                """
+        pack.write("problem.yaml", """
                 name: Two Sum
                 difficulty: hard
                 category: hash-tables
@@ -68,18 +66,17 @@ class ProblemPackageTest {
                 """);
         Problem problem = pack.problem();
         assertThat(problem.limits())
-                .isEqualTo(
-                        new Limits(
-                                2.5,
-                                Duration.ofMillis(500),
-                                Duration.ofSeconds(4),
-                                Duration.ofMinutes(1),
-                                1L << 30,
-                                512L << 10,
-                                8,
-                                2,
-                                Set.of(),
-                                Set.of()));
+                .isEqualTo(new Limits(
+                        2.5,
+                        Duration.ofMillis(500),
+                        Duration.ofSeconds(4),
+                        Duration.ofMinutes(1),
+                        1L << 30,
+                        512L << 10,
+                        8,
+                        2,
+                        Set.of(),
+                        Set.of()));
         assertThat(problem.complexity().sizeMeans()).isEqualTo("vertices plus edges");
         assertThat(problem.checker()).isEqualTo(new Checker.Exact());
     }
@@ -94,9 +91,7 @@ class ProblemPackageTest {
                         constructor: "capacity: int"
                         methods: ["get(key: int) -> int", "put(key: int, value: int)"]\
                         """)
-                .write(
-                        "statement.md",
-                        """
+                .write("statement.md", """
                         ```example
                         LRUCache(2)
                         put(1, 1)
@@ -105,8 +100,7 @@ class ProblemPackageTest {
                         """);
         Problem problem = pack.problem();
         assertThat(problem.signature()).isInstanceOf(Signature.ClassOf.class);
-        assertThat(problem.examples())
-                .containsExactly(new Example("[[2],[\"put\",1,1],[\"get\",1]]", "[null,1]", ""));
+        assertThat(problem.examples()).containsExactly(new Example("[[2],[\"put\",1,1],[\"get\",1]]", "[null,1]", ""));
     }
 
     @Test
@@ -116,8 +110,7 @@ class ProblemPackageTest {
                         "signature: \"twoSum(nums: int[], target: int) -> int[]\"\nchecker: unordered",
                         "class: Counter\nmethods: [\"next() -> int\"]")
                 .write("statement.md", "```example\nCounter()\nnext() = 1\n```\n");
-        assertThat(pack.problem().examples())
-                .containsExactly(new Example("[[],[\"next\"]]", "[1]", ""));
+        assertThat(pack.problem().examples()).containsExactly(new Example("[[],[\"next\"]]", "[1]", ""));
     }
 
     @Test
@@ -127,8 +120,7 @@ class ProblemPackageTest {
                         "signature: \"twoSum(nums: int[], target: int) -> int[]\"",
                         "signature: \"clean(nums: int[]) -> int\"\nanswer: nums[:return]")
                 .write("statement.md", "```example\nnums = [1,1,2]\nanswer = [1,2]\n```\n");
-        assertThat(pack.problem().examples())
-                .containsExactly(new Example("[[1,1,2]]", "[1,2]", ""));
+        assertThat(pack.problem().examples()).containsExactly(new Example("[[1,1,2]]", "[1,2]", ""));
     }
 
     @Test
@@ -140,8 +132,7 @@ class ProblemPackageTest {
 
     @Test
     void exampleInsideAnotherFenceIsNoExample() {
-        pack.replace(
-                "statement.md", "Find the pair.", "~~~~text\n```example\nnums = oops\n```\n~~~~");
+        pack.replace("statement.md", "Find the pair.", "~~~~text\n```example\nnums = oops\n```\n~~~~");
         assertThat(pack.problem().examples()).hasSize(1);
     }
 
@@ -155,7 +146,6 @@ class ProblemPackageTest {
     void packageOutsideOfContentIsShownByItsName() {
         Path lonely = content.resolve("lonely");
         assertThat(ProblemPackage.read(lonely).diagnostics())
-                .containsExactly(
-                        new Diagnostic(Path.of("lonely"), 0, "there is no such file: write it"));
+                .containsExactly(new Diagnostic(Path.of("lonely"), 0, "there is no such file: write it"));
     }
 }

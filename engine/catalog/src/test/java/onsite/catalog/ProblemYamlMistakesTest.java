@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every mistake in `problem.yaml` is told with its line, the offending value and the way out.
 class ProblemYamlMistakesTest {
-    @TempDir Path content;
+    @TempDir
+    Path content;
+
     private WrittenPackage pack;
 
     @BeforeEach
@@ -41,17 +43,13 @@ class ProblemYamlMistakesTest {
     @Test
     void theSecondMethodOfARoundTripTakesTheResultOfTheFirst() {
         pack.replace("problem.yaml", "checker: unordered", "answer: 'back(text: string) -> int[]'");
-        pack.assertMistake(
-                "problem.yaml:6: ",
-                "back has to take what twoSum returns",
-                "write back(value: int[])");
+        pack.assertMistake("problem.yaml:6: ", "back has to take what twoSum returns", "write back(value: int[])");
     }
 
     @Test
     void onlyNodesCanBeCopied() {
         pack.replace("problem.yaml", "checker: unordered", "answer: copy of nums");
-        pack.assertMistake(
-                "problem.yaml:6: ", "answer copy of nums needs a parameter nums with nodes");
+        pack.assertMistake("problem.yaml:6: ", "answer copy of nums needs a parameter nums with nodes");
     }
 
     @Test
@@ -81,8 +79,7 @@ class ProblemYamlMistakesTest {
     @Test
     void unknownDifficultyNamesTheThree() {
         pack.replace("problem.yaml", "easy", "meduim");
-        pack.assertMistake(
-                "problem.yaml:2: ", "'meduim'", "easy, medium or hard", "did you mean medium?");
+        pack.assertMistake("problem.yaml:2: ", "'meduim'", "easy, medium or hard", "did you mean medium?");
     }
 
     @Test
@@ -136,8 +133,7 @@ class ProblemYamlMistakesTest {
 
     @Test
     void neitherFunctionNorClassIsRefused() {
-        pack.replace(
-                "problem.yaml", "signature: \"twoSum(nums: int[], target: int) -> int[]\"\n", "");
+        pack.replace("problem.yaml", "signature: \"twoSum(nums: int[], target: int) -> int[]\"\n", "");
         pack.assertMistake("problem.yaml:1: ", "signature is missing");
     }
 

@@ -13,32 +13,31 @@ import onsite.exercise.Type;
 
 /// Types, signatures and canonical JSON values from a seed, odd ones among them.
 final class RandomValues {
-    private static final List<String> PIECES =
-            List.of(
-                    "a",
-                    "Z",
-                    " ",
-                    ",",
-                    "]",
-                    "[",
-                    "{",
-                    ")",
-                    "(",
-                    "=",
-                    "\n",
-                    "\"",
-                    "\\",
-                    "\t",
-                    "#",
-                    "'",
-                    "ß",
-                    "€",
-                    "日",
-                    "😀",
-                    "\u0001",
-                    "\u2028",
-                    "answer = 1",
-                    "null");
+    private static final List<String> PIECES = List.of(
+            "a",
+            "Z",
+            " ",
+            ",",
+            "]",
+            "[",
+            "{",
+            ")",
+            "(",
+            "=",
+            "\n",
+            "\"",
+            "\\",
+            "\t",
+            "#",
+            "'",
+            "ß",
+            "€",
+            "日",
+            "😀",
+            "\u0001",
+            "\u2028",
+            "answer = 1",
+            "null");
 
     private final Random random;
 
@@ -60,8 +59,7 @@ final class RandomValues {
     }
 
     Signature.Function function() {
-        return new Signature.Function(
-                new Method("solve", parameters(), type(2)), new Signature.Answer.Returned());
+        return new Signature.Function(new Method("solve", parameters(), type(2)), new Signature.Answer.Returned());
     }
 
     Signature.ClassOf type() {
@@ -87,7 +85,8 @@ final class RandomValues {
                 List<String> calls = new ArrayList<>();
                 calls.add(list(values(type.constructor())));
                 for (int i = random.nextInt(6); i > 0; i--) {
-                    Method method = type.methods().get(random.nextInt(type.methods().size()));
+                    Method method =
+                            type.methods().get(random.nextInt(type.methods().size()));
                     List<String> call = new ArrayList<>(List.of("\"" + method.name() + "\""));
                     call.addAll(values(method.parameters()));
                     calls.add(list(call));
@@ -113,7 +112,9 @@ final class RandomValues {
     }
 
     private String elements(Type element) {
-        return list(IntStream.range(0, random.nextInt(4)).mapToObj(i -> value(element)).toList());
+        return list(IntStream.range(0, random.nextInt(4))
+                .mapToObj(i -> value(element))
+                .toList());
     }
 
     private static String list(List<String> elements) {
@@ -166,30 +167,20 @@ final class RandomValues {
 
     private String randomNode() {
         int nodes = random.nextInt(5);
-        return list(
-                IntStream.range(0, nodes)
-                        .mapToObj(i ->
-                                list(
-                                        List.of(
-                                                String.valueOf(anInt()),
-                                                random.nextBoolean()
-                                                        ? "null"
-                                                        : String.valueOf(random.nextInt(nodes)))))
-                        .toList());
+        return list(IntStream.range(0, nodes)
+                .mapToObj(i -> list(List.of(
+                        String.valueOf(anInt()),
+                        random.nextBoolean() ? "null" : String.valueOf(random.nextInt(nodes)))))
+                .toList());
     }
 
     private String listNode() {
-        List<String> values =
-                IntStream.range(0, random.nextInt(5))
-                        .mapToObj(i -> String.valueOf(anInt()))
-                        .toList();
+        List<String> values = IntStream.range(0, random.nextInt(5))
+                .mapToObj(i -> String.valueOf(anInt()))
+                .toList();
         return values.isEmpty() || random.nextBoolean()
                 ? list(values)
-                : "{\"values\":"
-                        + list(values)
-                        + ",\"cycle\":"
-                        + random.nextInt(values.size())
-                        + "}";
+                : "{\"values\":" + list(values) + ",\"cycle\":" + random.nextInt(values.size()) + "}";
     }
 
     private String treeNode() {

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SkeletonTest {
     private static final Slug SLUG = new Slug("three-sum");
-    @TempDir Path content;
+
+    @TempDir
+    Path content;
 
     @Test
     void everyFileSaysWhatToFillIn() throws IOException {
@@ -29,12 +31,10 @@ class SkeletonTest {
     @Test
     void nothingIsWrongWithItButWhatIsToFillIn() throws IOException {
         Path dir = Skeleton.write("problem", SLUG, content);
-        assertThat(ProblemPackage.read(dir).diagnostics())
-                .isNotEmpty()
-                .allSatisfy(d -> {
-                    assertThat(d.message()).startsWith("this is still to be written: FILL IN");
-                    assertThat(d.line()).isPositive();
-                });
+        assertThat(ProblemPackage.read(dir).diagnostics()).isNotEmpty().allSatisfy(d -> {
+            assertThat(d.message()).startsWith("this is still to be written: FILL IN");
+            assertThat(d.line()).isPositive();
+        });
     }
 
     @Test
@@ -62,8 +62,7 @@ class SkeletonTest {
     void brokenLinkInItsPlaceIsNotOverwritten() throws IOException {
         Files.createDirectories(content.resolve("problems"));
         Files.createSymbolicLink(content.resolve("problems/three-sum"), Path.of("nowhere"));
-        assertThatThrownBy(() -> Skeleton.write("problem", SLUG, content))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Skeleton.write("problem", SLUG, content)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -80,8 +79,7 @@ class SkeletonTest {
     void otherKindsAreRefusedAndNothingIsWritten() {
         assertThatThrownBy(() -> Skeleton.write("lab", SLUG, content))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(
-                        "'lab' is not a kind of content that can be begun: write problem");
+                .hasMessageContaining("'lab' is not a kind of content that can be begun: write problem");
         assertThat(content).isEmptyDirectory();
     }
 }

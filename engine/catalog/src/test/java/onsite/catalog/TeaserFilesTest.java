@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TeaserFilesTest {
-    @TempDir private Path dir;
+    @TempDir
+    private Path dir;
 
     private TeaserFiles read(String name, String text) throws IOException {
         Files.writeString(dir.resolve(name), text);
@@ -36,8 +37,7 @@ class TeaserFilesTest {
         assertThat(read.teaser()).isEqualTo(Teaser.NONE);
         assertThat(read.diagnostics())
                 .extracting(Diagnostic::toString)
-                .containsExactly(
-                        "chess/question.txt:1: the question has 61 characters: shorten it to 60");
+                .containsExactly("chess/question.txt:1: the question has 61 characters: shorten it to 60");
     }
 
     @Test

@@ -116,23 +116,25 @@ class ValuesTest {
 
     @Test
     void numbersReadAsBigDecimalsAreJudgedAlike() throws Exception {
-        JsonMapper mapper =
-                JsonMapper.builder()
-                        .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                        .enable(DeserializationFeature.USE_BIG_INTEGER_FOR_INTS)
-                        .build();
+        JsonMapper mapper = JsonMapper.builder()
+                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .enable(DeserializationFeature.USE_BIG_INTEGER_FOR_INTS)
+                .build();
         JsonNode gigantic = mapper.readTree("1e999999999");
         assertThat(Values.mismatch(Type.Scalar.INT, gigantic)).isPresent();
         assertThat(Values.mismatch(Type.Scalar.LONG, gigantic)).isPresent();
         assertThat(Values.mismatch(Type.Scalar.DOUBLE, gigantic)).isPresent();
-        assertThat(Values.mismatch(Type.Scalar.DOUBLE, mapper.readTree("1e-999999999"))).isEmpty();
+        assertThat(Values.mismatch(Type.Scalar.DOUBLE, mapper.readTree("1e-999999999")))
+                .isEmpty();
         assertThat(Values.mismatch(Type.Scalar.INT, mapper.readTree("7"))).isEmpty();
-        assertThat(Values.mismatch(Type.Scalar.INT, mapper.readTree("2147483648"))).isPresent();
+        assertThat(Values.mismatch(Type.Scalar.INT, mapper.readTree("2147483648")))
+                .isPresent();
     }
 
     @Test
     void valuesThatAreNoJsonAreMismatches() {
-        assertThat(Values.mismatch(Type.Scalar.DOUBLE, DoubleNode.valueOf(Double.NaN))).isPresent();
+        assertThat(Values.mismatch(Type.Scalar.DOUBLE, DoubleNode.valueOf(Double.NaN)))
+                .isPresent();
         assertThat(Values.mismatch(Type.Scalar.INT, MissingNode.getInstance())).isPresent();
     }
 
@@ -167,47 +169,46 @@ class ValuesTest {
 
     @Test
     void inputOfAFunctionIsTheListOfItsArguments() {
-        Signature twoSum =
-                new Signature.Function(
-                        Method.parse("twoSum(nums: int[], target: int) -> int[]"),
-                        new Answer.Returned());
+        Signature twoSum = new Signature.Function(
+                Method.parse("twoSum(nums: int[], target: int) -> int[]"), new Answer.Returned());
         assertThat(Values.inputMismatch(twoSum, json("[[2,7],9]"))).isEmpty();
         assertThat(Values.inputMismatch(twoSum, json("[[2,7]]")))
                 .hasValueSatisfying(s -> assertThat(s).contains("takes 2 arguments", "1 is given"));
         assertThat(Values.inputMismatch(twoSum, json("[[2,7],null]")))
-                .hasValueSatisfying(
-                        s -> assertThat(s).startsWith("target: null is not of type int"));
+                .hasValueSatisfying(s -> assertThat(s).startsWith("target: null is not of type int"));
         assertThat(Values.inputMismatch(twoSum, json("{}"))).isPresent();
-        assertThat(Values.answerMismatch(twoSum, json("[[2,7],9]"), json("[0,1]"))).isEmpty();
-        assertThat(Values.answerMismatch(twoSum, json("[[2,7],9]"), json("null"))).isPresent();
+        assertThat(Values.answerMismatch(twoSum, json("[[2,7],9]"), json("[0,1]")))
+                .isEmpty();
+        assertThat(Values.answerMismatch(twoSum, json("[[2,7],9]"), json("null")))
+                .isPresent();
     }
 
     @Test
     void inputOfAClassIsTheListOfItsCalls() {
-        Signature cache =
-                new Signature.ClassOf(
-                        "LRUCache",
-                        Signature.parseParameters("capacity: int"),
-                        List.of(Method.parse("get(key: int) -> int"), Method.parse("clear()")));
+        Signature cache = new Signature.ClassOf(
+                "LRUCache",
+                Signature.parseParameters("capacity: int"),
+                List.of(Method.parse("get(key: int) -> int"), Method.parse("clear()")));
         JsonNode input = json("[[2],[\"get\",1],[\"clear\"]]");
         assertThat(Values.inputMismatch(cache, input)).isEmpty();
         assertThat(Canonical.input(cache, input)).isEqualTo("[[2],[\"get\",1],[\"clear\"]]");
-        for (String wrong :
-                List.of(
-                        "[]",
-                        "[2]",
-                        "[[]]",
-                        "[[2],\"get\"]",
-                        "[[2],[]]",
-                        "[[2],[7]]",
-                        "[[2],[\"put\",1]]",
-                        "[[2],[\"get\"]]",
-                        "[[2],[\"get\",null]]")) {
+        for (String wrong : List.of(
+                "[]",
+                "[2]",
+                "[[]]",
+                "[[2],\"get\"]",
+                "[[2],[]]",
+                "[[2],[7]]",
+                "[[2],[\"put\",1]]",
+                "[[2],[\"get\"]]",
+                "[[2],[\"get\",null]]")) {
             assertThat(Values.inputMismatch(cache, json(wrong))).as(wrong).isPresent();
         }
         assertThat(Values.answerMismatch(cache, input, json("[7,null]"))).isEmpty();
         for (String wrong : List.of("[7]", "[7,0]", "[null,null]", "{}", "[7,null,null]")) {
-            assertThat(Values.answerMismatch(cache, input, json(wrong))).as(wrong).isPresent();
+            assertThat(Values.answerMismatch(cache, input, json(wrong)))
+                    .as(wrong)
+                    .isPresent();
         }
     }
 }

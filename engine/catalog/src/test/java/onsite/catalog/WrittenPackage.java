@@ -12,10 +12,9 @@ import onsite.exercise.Problem;
 
 /// A package on disk that is in order until a test changes it.
 final class WrittenPackage {
-    private static final Map<String, String> RIGHT =
-            Map.of(
-                    "problem.yaml",
-                    """
+    private static final Map<String, String> RIGHT = Map.of(
+            "problem.yaml",
+            """
                     name: Two Sum
                     difficulty: easy
                     category: hash-tables
@@ -24,8 +23,8 @@ final class WrittenPackage {
                     checker: unordered
                     complexity: {time: n, space: n}
                     """,
-                    "statement.md",
-                    """
+            "statement.md",
+            """
                     Find the pair.
 
                     ```example
@@ -40,8 +39,8 @@ final class WrittenPackage {
                     int unrelated;
                     ```
                     """,
-                    "interview.yaml",
-                    """
+            "interview.yaml",
+            """
                     clarifications:
                       - question: Sorted?
                         answer: No.
@@ -53,18 +52,18 @@ final class WrittenPackage {
                     signals:
                       - Asks first.
                     """,
-                    "editorial.md",
-                    "Use a map.\n",
-                    "Tests.java",
-                    "public final class Tests {}\n",
-                    "submissions/accepted/Solution.java",
-                    "class Solution {}\n",
-                    "submissions/accepted/BruteForce.java",
-                    "class Solution { }\n",
-                    "submissions/accepted/solution.py",
-                    "class Solution: ...\n",
-                    "submissions/wrong_answer/lost.go",
-                    "package solution\n\n// Wrong: loses duplicates.\n");
+            "editorial.md",
+            "Use a map.\n",
+            "Tests.java",
+            "public final class Tests {}\n",
+            "submissions/accepted/Solution.java",
+            "class Solution {}\n",
+            "submissions/accepted/BruteForce.java",
+            "class Solution { }\n",
+            "submissions/accepted/solution.py",
+            "class Solution: ...\n",
+            "submissions/wrong_answer/lost.go",
+            "package solution\n\n// Wrong: loses duplicates.\n");
 
     private final Path dir;
 
@@ -128,21 +127,17 @@ final class WrittenPackage {
     List<String> mistakes() {
         Path shown = Path.of("problems").resolve(dir.getFileName());
         return ProblemPackage.read(dir).diagnostics().stream()
-                .map(d ->
-                        new Diagnostic(shown.relativize(d.file()), d.line(), d.message())
-                                .toString())
+                .map(d -> new Diagnostic(shown.relativize(d.file()), d.line(), d.message()).toString())
                 .toList();
     }
 
     /// Fails unless there is one mistake, which begins so and holds these parts.
     void assertMistake(String beginning, String... parts) {
-        assertThat(mistakes())
-                .singleElement()
-                .satisfies(mistake -> {
-                    assertThat(mistake).startsWith(beginning);
-                    for (String part : parts) {
-                        assertThat(mistake).contains(part);
-                    }
-                });
+        assertThat(mistakes()).singleElement().satisfies(mistake -> {
+            assertThat(mistake).startsWith(beginning);
+            for (String part : parts) {
+                assertThat(mistake).contains(part);
+            }
+        });
     }
 }

@@ -13,25 +13,14 @@ import onsite.exercise.interview.RoundType;
 public final class Made {
     private Made() {}
 
-    public static Exercise problem(
-            String slug, Difficulty difficulty, int minutes, String... topics) {
+    public static Exercise problem(String slug, Difficulty difficulty, int minutes, String... topics) {
         return exercise(
-                ExerciseId.problem(new Slug(slug)),
-                difficulty,
-                RoundType.CODING,
-                minutes,
-                Optional.empty(),
-                topics);
+                ExerciseId.problem(new Slug(slug)), difficulty, RoundType.CODING, minutes, Optional.empty(), topics);
     }
 
     public static Exercise card(String slug, String... topics) {
         return exercise(
-                ExerciseId.card(new Slug(slug)),
-                Difficulty.EASY,
-                RoundType.DOMAIN,
-                2,
-                Optional.empty(),
-                topics);
+                ExerciseId.card(new Slug(slug)), Difficulty.EASY, RoundType.DOMAIN, 2, Optional.empty(), topics);
     }
 
     /// Its name is its slug.

@@ -45,8 +45,7 @@ public final class Build implements AutoCloseable {
     }
 
     /// @throws IOException if the workshop failed, or the language isn't installed
-    public static Compilation<Build> of(Workplace place, Codebase code)
-            throws IOException, InterruptedException {
+    public static Compilation<Build> of(Workplace place, Codebase code) throws IOException, InterruptedException {
         if (code.sources().isEmpty()) {
             return Compilation.Rejected.because(
                     "", "The program has no ." + code.language().extension() + " files.");
@@ -55,9 +54,8 @@ public final class Build implements AutoCloseable {
                 .of(code.language())
                 .build(code.sources(), Optional.empty(), ALLOWANCE.memoryBytes())) {
             case Compilation.Done<StandardProgram>(var program) ->
-                    new Compilation.Done<>(new Build(place, code, program));
-            case Compilation.Rejected<StandardProgram>(var messages) ->
-                    new Compilation.Rejected<>(messages);
+                new Compilation.Done<>(new Build(place, code, program));
+            case Compilation.Rejected<StandardProgram>(var messages) -> new Compilation.Rejected<>(messages);
         };
     }
 
@@ -81,10 +79,7 @@ public final class Build implements AutoCloseable {
                 new CaseResult(
                         test.name(),
                         crash.map(Crash::verdict)
-                                .orElse(
-                                        difference.isPresent()
-                                                ? Verdict.WRONG_ANSWER
-                                                : Verdict.ACCEPTED),
+                                .orElse(difference.isPresent() ? Verdict.WRONG_ANSWER : Verdict.ACCEPTED),
                         run.cpuMicros(),
                         Optional.of(shown(test.input().stripTrailing())),
                         wanted.map(Build::shown),
@@ -126,9 +121,7 @@ public final class Build implements AutoCloseable {
     }
 
     private static String shown(String text) {
-        return text.length() <= SHOWN_CHARACTERS_MAX
-                ? text
-                : text.substring(0, SHOWN_CHARACTERS_MAX) + "…";
+        return text.length() <= SHOWN_CHARACTERS_MAX ? text : text.substring(0, SHOWN_CHARACTERS_MAX) + "…";
     }
 
     @Override

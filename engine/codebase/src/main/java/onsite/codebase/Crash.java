@@ -16,8 +16,7 @@ import onsite.workshop.run.StandardRun;
 /// @param place the line of the program at which it crashed, if its stack trace names one
 public record Crash(Verdict verdict, String message, Optional<CompilerMessage> place) {
     private static final int REASON_CHARACTERS_MAX = 200;
-    private static final Pattern FRAME =
-            Pattern.compile("([\\w.-]{1,80}\\.(?:java|py|go))(?::|\", line )(\\d{1,9})");
+    private static final Pattern FRAME = Pattern.compile("([\\w.-]{1,80}\\.(?:java|py|go))(?::|\", line )(\\d{1,9})");
     private static final Pattern REASON =
             Pattern.compile("(?m)^(?:Exception in thread \"[^\"]*\"|panic:|fatal error:) (.+)");
     private static final List<String> OUT_OF_MEMORY =
@@ -28,31 +27,27 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
         return switch (run.ending()) {
             case COMPLETE -> Optional.empty();
             case CPU, FAILED ->
-                    limit(
-                            Verdict.TIME_LIMIT_EXCEEDED,
-                            "ran for more than " + allowance.cpu().toSeconds() + " seconds");
+                limit(
+                        Verdict.TIME_LIMIT_EXCEEDED,
+                        "ran for more than " + allowance.cpu().toSeconds() + " seconds");
             case WALL ->
-                    limit(
-                            Verdict.TIME_LIMIT_EXCEEDED,
-                            "was still waiting after " + allowance.wall().toSeconds() + " seconds");
+                limit(
+                        Verdict.TIME_LIMIT_EXCEEDED,
+                        "was still waiting after " + allowance.wall().toSeconds() + " seconds");
             case OUTPUT, ANSWERS ->
-                    limit(
-                            Verdict.OUTPUT_LIMIT_EXCEEDED,
-                            "printed more than " + (allowance.outputBytes() >> 20) + " MB");
+                limit(Verdict.OUTPUT_LIMIT_EXCEEDED, "printed more than " + (allowance.outputBytes() >> 20) + " MB");
             case MEMORY -> tooLarge(allowance);
             case DIED ->
-                    run.exit().outOfMemory()
-                                    || OUT_OF_MEMORY.stream()
-                                            .anyMatch(run.errors().text()::contains)
-                            ? tooLarge(allowance)
-                            : Optional.of(died(run, code));
+                run.exit().outOfMemory()
+                                || OUT_OF_MEMORY.stream().anyMatch(run.errors().text()::contains)
+                        ? tooLarge(allowance)
+                        : Optional.of(died(run, code));
         };
     }
 
     private static Optional<Crash> tooLarge(Allowance allowance) {
         return limit(
-                Verdict.MEMORY_LIMIT_EXCEEDED,
-                "used more than " + (allowance.memoryBytes() >> 20) + " MB of memory");
+                Verdict.MEMORY_LIMIT_EXCEEDED, "used more than " + (allowance.memoryBytes() >> 20) + " MB of memory");
     }
 
     private static Optional<Crash> limit(Verdict verdict, String what) {
@@ -64,27 +59,23 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
         boolean python = code.language() == Language.PYTHON;
         Optional<MatchResult> thrown = REASON.matcher(errors).results().findFirst();
         String trace = errors.substring(thrown.map(MatchResult::start).orElse(0));
-        List<MatchResult> frames =
-                FRAME.matcher(trace)
-                        .results()
-                        .filter(frame -> code.files().containsKey(frame.group(1)))
-                        // Java names a module before its own classes, which may have our names.
-                        .filter(frame -> !lineAt(trace, frame.start()).contains("java.base/"))
-                        .toList();
+        List<MatchResult> frames = FRAME.matcher(trace)
+                .results()
+                .filter(frame -> code.files().containsKey(frame.group(1)))
+                // Java names a module before its own classes, which may have our names.
+                .filter(frame -> !lineAt(trace, frame.start()).contains("java.base/"))
+                .toList();
         // Python prints the innermost frame and the exception last.
-        Optional<String> reason =
-                (python && !frames.isEmpty()
-                                ? errors.strip().lines().reduce((_, last) -> last)
-                                : thrown.map(found -> found.group(1)))
-                        .map(Crash::shortened);
+        Optional<String> reason = (python && !frames.isEmpty()
+                        ? errors.strip().lines().reduce((_, last) -> last)
+                        : thrown.map(found -> found.group(1)))
+                .map(Crash::shortened);
         return new Crash(
                 Verdict.RUN_TIME_ERROR,
                 reason.map(text -> "The program crashed: " + text)
                         .orElse("The program exited with status " + run.exit().status() + "."),
                 (python ? frames.reversed() : frames)
-                        .stream()
-                                .findFirst()
-                                .flatMap(frame -> reason.map(text -> place(frame, text))));
+                        .stream().findFirst().flatMap(frame -> reason.map(text -> place(frame, text))));
     }
 
     private static String lineAt(String text, int index) {
@@ -92,13 +83,10 @@ public record Crash(Verdict verdict, String message, Optional<CompilerMessage> p
     }
 
     private static CompilerMessage place(MatchResult frame, String reason) {
-        return new CompilerMessage(
-                frame.group(1), Integer.parseInt(frame.group(2)), 0, true, reason);
+        return new CompilerMessage(frame.group(1), Integer.parseInt(frame.group(2)), 0, true, reason);
     }
 
     private static String shortened(String text) {
-        return text.length() <= REASON_CHARACTERS_MAX
-                ? text
-                : text.substring(0, REASON_CHARACTERS_MAX) + "…";
+        return text.length() <= REASON_CHARACTERS_MAX ? text : text.substring(0, REASON_CHARACTERS_MAX) + "…";
     }
 }

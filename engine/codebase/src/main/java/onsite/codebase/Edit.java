@@ -36,9 +36,7 @@ public record Edit(String file, String before, String after) {
     private Edit and(String line) {
         String text = (line.isEmpty() ? "" : line.substring(1)) + "\n";
         return new Edit(
-                file,
-                line.startsWith("+") ? before : before + text,
-                line.startsWith("-") ? after : after + text);
+                file, line.startsWith("+") ? before : before + text, line.startsWith("-") ? after : after + text);
     }
 
     /// @throws IllegalArgumentException unless the text has the lines exactly once
@@ -58,8 +56,7 @@ public record Edit(String file, String before, String after) {
             return this;
         }
         String found = placeIn(text).group();
-        String indentation =
-                found.substring(0, Math.max(0, indentation(found) - indentation(before)));
+        String indentation = found.substring(0, Math.max(0, indentation(found) - indentation(before)));
         return new Edit(
                 file,
                 found,
@@ -73,20 +70,17 @@ public record Edit(String file, String before, String after) {
     }
 
     private MatchResult placeIn(String text) {
-        String lines =
-                before.codePoints()
-                        .filter(character -> !Character.isWhitespace(character))
-                        .mapToObj(character -> Pattern.quote(Character.toString(character)))
-                        .collect(Collectors.joining("\\s*+", "(?m)^[ \\t]*+", "[ \\t]*+$\\n?"));
+        String lines = before.codePoints()
+                .filter(character -> !Character.isWhitespace(character))
+                .mapToObj(character -> Pattern.quote(Character.toString(character)))
+                .collect(Collectors.joining("\\s*+", "(?m)^[ \\t]*+", "[ \\t]*+$\\n?"));
         List<MatchResult> found = Pattern.compile(lines).matcher(text).results().toList();
         if (found.size() != 1) {
-            String advice =
-                    found.isEmpty()
-                            ? "aren't in " + file + ": copy them from there"
-                            : "are in " + file + " more than once: add a line before or after them";
-            throw new IllegalArgumentException(
-                    "the lines from '%s' on %s"
-                            .formatted(before.strip().lines().findFirst().orElse(""), advice));
+            String advice = found.isEmpty()
+                    ? "aren't in " + file + ": copy them from there"
+                    : "are in " + file + " more than once: add a line before or after them";
+            throw new IllegalArgumentException("the lines from '%s' on %s"
+                    .formatted(before.strip().lines().findFirst().orElse(""), advice));
         }
         return found.getFirst();
     }

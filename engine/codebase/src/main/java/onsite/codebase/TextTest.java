@@ -31,11 +31,10 @@ public record TextTest(String name, String input, Optional<String> expected) {
             int end = i + 1 < names.size() ? names.get(i + 1).start() : text.length();
             String[] parts = EXPECTED.split(text.substring(names.get(i).end(), end), 2);
             String name = Optional.ofNullable(names.get(i).group(1)).orElse("").strip();
-            tests.add(
-                    new TextTest(
-                            name.isEmpty() ? "test " + (i + 1) : name,
-                            parts[0],
-                            parts.length == 2 ? Optional.of(parts[1]) : Optional.empty()));
+            tests.add(new TextTest(
+                    name.isEmpty() ? "test " + (i + 1) : name,
+                    parts[0],
+                    parts.length == 2 ? Optional.of(parts[1]) : Optional.empty()));
         }
         return List.copyOf(tests);
     }
@@ -79,8 +78,7 @@ public record TextTest(String name, String input, Optional<String> expected) {
             }
             long times = Long.parseLong(found.group(1));
             if (times > (CHARACTERS_MAX - expanded.length()) / found.group(2).length()) {
-                throw new IllegalArgumentException(
-                        "This test has more than 16 million characters. Repeat less.");
+                throw new IllegalArgumentException("This test has more than 16 million characters. Repeat less.");
             }
             expanded.repeat(found.group(2), (int) times);
         }

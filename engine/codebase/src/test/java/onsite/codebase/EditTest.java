@@ -30,16 +30,13 @@ final class EditTest {
 
     @Test
     void linesThatOnlyAddGoToTheEndOrIntoANewFile() {
-        assertThat(edited("a\n", "@@ a.go\n+b\n@@ new.go\n+c\n"))
-                .isEqualTo(Map.of("a.go", "a\nb\n", "new.go", "c\n"));
+        assertThat(edited("a\n", "@@ a.go\n+b\n@@ new.go\n+c\n")).isEqualTo(Map.of("a.go", "a\nb\n", "new.go", "c\n"));
     }
 
     @Test
     void anEditThatFitsNowhereOrTwiceIsRefused() {
-        assertThatThrownBy(() -> edited("ab\n", "@@ a.go\n-a\n"))
-                .hasMessageContaining("aren't in a.go");
-        assertThatThrownBy(() -> edited("a\n\ta\n", "@@ a.go\n-a\n"))
-                .hasMessageContaining("more than once");
+        assertThatThrownBy(() -> edited("ab\n", "@@ a.go\n-a\n")).hasMessageContaining("aren't in a.go");
+        assertThatThrownBy(() -> edited("a\n\ta\n", "@@ a.go\n-a\n")).hasMessageContaining("more than once");
         assertThatThrownBy(() -> edited("a\n", "-a\n")).hasMessageContaining("write @@ FILE");
     }
 }

@@ -50,10 +50,9 @@ public record Calculation(String text, Optional<Quantity> result, String trouble
         List<String> sides = new ArrayList<>(List.of(EQUALS.split(named, -1)));
         sides.replaceAll(String::strip);
         sides.removeIf(String::isEmpty);
-        boolean hasName =
-                sides.size() > 1
-                        && sides.getFirst().matches("\\p{L}[^*×·÷+^]*")
-                        && !isCalculation(sides.getFirst(), known);
+        boolean hasName = sides.size() > 1
+                && sides.getFirst().matches("\\p{L}[^*×·÷+^]*")
+                && !isCalculation(sides.getFirst(), known);
         String name = hasName ? sides.removeFirst().toLowerCase(Locale.ROOT) : "";
         Quantity result = Calculator.calculate(sides.isEmpty() ? "" : sides.getFirst(), known);
         for (int i = 1; i < sides.size(); i++) {
@@ -62,13 +61,9 @@ public record Calculation(String text, Optional<Quantity> result, String trouble
             boolean isSize = result.bytes() == 1 && side.matches("[\\d.,]+B");
             Quantity next = Calculator.calculate(isSize ? side.replace("B", " B") : side, known);
             if (!follows(result, next) && !goesOn(result, side, known)) {
-                throw new IllegalArgumentException(
-                        "%s is %s, not %s.".formatted(sides.get(i - 1), result, next));
+                throw new IllegalArgumentException("%s is %s, not %s.".formatted(sides.get(i - 1), result, next));
             }
-            result =
-                    next.isNumber() && follows(result, next)
-                            ? result.withValue(next.value())
-                            : next;
+            result = next.isNumber() && follows(result, next) ? result.withValue(next.value()) : next;
         }
         if (hasName) {
             known.put(name, result);
@@ -89,9 +84,7 @@ public record Calculation(String text, Optional<Quantity> result, String trouble
     private static boolean goesOn(Quantity result, String side, Map<String, Quantity> known) {
         Matcher more = GOES_ON.matcher(side);
         try {
-            return more.find()
-                    && follows(
-                            result, Calculator.calculate(side.substring(0, more.start()), known));
+            return more.find() && follows(result, Calculator.calculate(side.substring(0, more.start()), known));
         } catch (IllegalArgumentException _) {
             return false;
         }
@@ -102,8 +95,7 @@ public record Calculation(String text, Optional<Quantity> result, String trouble
         if (left.isLike(right)) {
             return isNear(left.standard(), right.standard());
         }
-        boolean sameBytes =
-                left.bytes() == right.bytes() || left.bytes() == 0 || right.bytes() == 0;
+        boolean sameBytes = left.bytes() == right.bytes() || left.bytes() == 0 || right.bytes() == 0;
         return sameBytes && isNear(left.value(), right.value());
     }
 

@@ -15,38 +15,35 @@ public final class Calculator {
     private static final int LENGTH_MAX = 300;
     private static final int DEPTH_MAX = 20;
     private static final Pattern NUMBER =
-            Pattern.compile(
-                    "((?:\\d{1,3}(?:[,_']\\d{3})+|\\d+)(?:\\.\\d+)?|\\.\\d+)(?:[eE]([+-]?\\d{1,2}))?"
-                            + "(?:([KkMmBbTt])(?![a-zA-Z])|\\s*((?i:thousand|million|billion|trillion|bn|mil)|[KkM])\\b)?");
+            Pattern.compile("((?:\\d{1,3}(?:[,_']\\d{3})+|\\d+)(?:\\.\\d+)?|\\.\\d+)(?:[eE]([+-]?\\d{1,2}))?"
+                    + "(?:([KkMmBbTt])(?![a-zA-Z])|\\s*((?i:thousand|million|billion|trillion|bn|mil)|[KkM])\\b)?");
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
     private static final Pattern ROUGHLY =
-            Pattern.compile(
-                    "[~≈<>]|(?i)\\b(about|around|roughly|approx(imately)?|under|over|say)\\b(?=\\s*[\\d.])");
+            Pattern.compile("[~≈<>]|(?i)\\b(about|around|roughly|approx(imately)?|under|over|say)\\b(?=\\s*[\\d.])");
     private static final Pattern EXPONENT = Pattern.compile("\\d+(\\.\\d+)?");
     private static final Pattern TIMES = Pattern.compile("[xX](?!\\s*[\\d(.]|\\p{L})");
     private static final Pattern WORD = Pattern.compile("[\\p{L}][\\p{L}\\d-]*");
-    private static final Map<String, Double> MULTIPLES =
-            Map.of(
-                    "k",
-                    1e3,
-                    "thousand",
-                    1e3,
-                    "m",
-                    1e6,
-                    "mil",
-                    1e6,
-                    "million",
-                    1e6,
-                    "b",
-                    1e9,
-                    "bn",
-                    1e9,
-                    "billion",
-                    1e9,
-                    "t",
-                    1e12,
-                    "trillion",
-                    1e12);
+    private static final Map<String, Double> MULTIPLES = Map.of(
+            "k",
+            1e3,
+            "thousand",
+            1e3,
+            "m",
+            1e6,
+            "mil",
+            1e6,
+            "million",
+            1e6,
+            "b",
+            1e9,
+            "bn",
+            1e9,
+            "billion",
+            1e9,
+            "t",
+            1e12,
+            "trillion",
+            1e12);
     private static final Map<String, Quantity> UNITS = UnitWords.units();
 
     private final String text;
@@ -82,9 +79,7 @@ public final class Calculator {
                 .matcher(ROUGHLY.matcher(text).replaceAll("").replace("**", "^"))
                 .replaceAll(power -> {
                     var digits = new StringBuilder("^");
-                    power.group()
-                            .chars()
-                            .forEach(each -> digits.append(SUPERSCRIPTS.indexOf(each)));
+                    power.group().chars().forEach(each -> digits.append(SUPERSCRIPTS.indexOf(each)));
                     return digits.toString();
                 });
     }
@@ -159,12 +154,11 @@ public final class Calculator {
             }
             return Quantity.of(value(number)).times(unit());
         }
-        String name =
-                names.keySet().stream()
-                        .filter(each -> text.regionMatches(true, at, each, 0, each.length()))
-                        .filter(each -> isWordEnd(at + each.length()))
-                        .max(Comparator.comparingInt(String::length))
-                        .orElseThrow(this::unexpected);
+        String name = names.keySet().stream()
+                .filter(each -> text.regionMatches(true, at, each, 0, each.length()))
+                .filter(each -> isWordEnd(at + each.length()))
+                .max(Comparator.comparingInt(String::length))
+                .orElseThrow(this::unexpected);
         at += name.length();
         return names.getOrDefault(name, Quantity.of(0));
     }
@@ -175,9 +169,7 @@ public final class Calculator {
             value *= Math.pow(10, Integer.parseInt(number.group(2)));
         }
         String multiple = number.group(3) != null ? number.group(3) : number.group(4);
-        return multiple == null
-                ? value
-                : value * MULTIPLES.getOrDefault(multiple.toLowerCase(Locale.ROOT), 1.0);
+        return multiple == null ? value : value * MULTIPLES.getOrDefault(multiple.toLowerCase(Locale.ROOT), 1.0);
     }
 
     private static String digits(Matcher number) {
@@ -213,8 +205,7 @@ public final class Calculator {
             }
             at = word.end();
             Quantity one =
-                    UNITS.getOrDefault(
-                            word.group(), UNITS.get(word.group().toLowerCase(Locale.ROOT)));
+                    UNITS.getOrDefault(word.group(), UNITS.get(word.group().toLowerCase(Locale.ROOT)));
             if (one != null) {
                 unit = isPer ? unit.per(one) : unit.times(one);
             }

@@ -99,8 +99,7 @@ public record DeepDive(
     /// @param servers 0 if it hangs, 1 if one of its servers has a hot key
     /// @param errors the share of its keys that a cache loses. With `hits`, caches that have
     ///   nothing behind them fail
-    public record Setting(
-            Optional<Double> hits, Optional<Integer> servers, Optional<Double> errors) {}
+    public record Setting(Optional<Double> hits, Optional<Integer> servers, Optional<Double> errors) {}
 
     public record Reply(List<String> to, String say) {
         public Reply {
@@ -126,8 +125,7 @@ public record DeepDive(
         return new DeepDive(
                 id,
                 levels,
-                "You have no cache, so %s does that job. It loses a machine. What happens?"
-                        .formatted(part),
+                "You have no cache, so %s does that job. It loses a machine. What happens?".formatted(part),
                 Optional.of(part + " lost a machine"),
                 after,
                 predict,
@@ -135,8 +133,7 @@ public record DeepDive(
                 List.of(),
                 Optional.of("{result} What would you change?"),
                 Optional.empty(),
-                "Without a cache, %s has to handle every request with one fewer machine."
-                        .formatted(part));
+                "Without a cache, %s has to handle every request with one fewer machine.".formatted(part));
     }
 
     /// Whether it asks for this.

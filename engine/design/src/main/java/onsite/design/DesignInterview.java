@@ -85,7 +85,9 @@ public record DesignInterview(
 
     /// The deep dives that earn points, at every level: those that a flawed design fails.
     public List<DeepDive> faults() {
-        return flawed.stream().flatMap(each -> each.fails().flatMap(this::dive).stream()).toList();
+        return flawed.stream()
+                .flatMap(each -> each.fails().flatMap(this::dive).stream())
+                .toList();
     }
 
     /// Whether an estimate earns a point. The others are steps on the way.

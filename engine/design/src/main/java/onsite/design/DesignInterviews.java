@@ -28,23 +28,21 @@ import onsite.simulation.design.ArchitectureFile;
 /// The design interviews of a content folder, and what is wrong with the others.
 ///
 /// @param interviews those without a mistake
-public record DesignInterviews(
-        SortedMap<Slug, DesignInterview> interviews, List<Diagnostic> diagnostics) {
+public record DesignInterviews(SortedMap<Slug, DesignInterview> interviews, List<Diagnostic> diagnostics) {
     private static final String DESIGNS = "designs";
     private static final String FILE = "interview.yaml";
     private static final String WALKTHROUGH = "walkthrough.yaml";
 
     /// What requests need if the file doesn't say.
-    private static final Need STORED =
-            new Need(
-                    "A request finds its data",
-                    List.of("service", "database or storage"),
-                    Need.Timing.WAITS,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    "A service has to get the data from a database or from storage.");
+    private static final Need STORED = new Need(
+            "A request finds its data",
+            List.of("service", "database or storage"),
+            Need.Timing.WAITS,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            "A service has to get the data from a database or from storage.");
 
     public DesignInterviews {
         interviews = Collections.unmodifiableSortedMap(new TreeMap<>(interviews));
@@ -105,9 +103,7 @@ public record DesignInterviews(
 
         Optional<DesignInterview> read(Slug slug) throws UnreadableException {
             int before = diagnostics.all().size();
-            Optional<Whole> read =
-                    binder(diagnostics.in(shown.resolve(FILE)))
-                            .read(folder.read(FILE), Whole.class);
+            Optional<Whole> read = binder(diagnostics.in(shown.resolve(FILE))).read(folder.read(FILE), Whole.class);
             Optional<Sample> reference = sample("reference.yaml", Optional.empty());
             List<Sample> flawed = new ArrayList<>();
             for (String dive : read.map(Whole::flawed).orElse(List.of())) {
@@ -116,8 +112,7 @@ public record DesignInterviews(
             }
             List<Walkthrough.Question> questions = walkthrough();
             return read.filter(_ -> diagnostics.all().size() == before)
-                    .flatMap(whole ->
-                            reference.map(it -> interview(slug, whole, questions, it, flawed)));
+                    .flatMap(whole -> reference.map(it -> interview(slug, whole, questions, it, flawed)));
         }
 
         private List<Walkthrough.Question> walkthrough() throws UnreadableException {
@@ -130,8 +125,7 @@ public record DesignInterviews(
                     : List.of();
         }
 
-        private Optional<Sample> sample(String name, Optional<String> fails)
-                throws UnreadableException {
+        private Optional<Sample> sample(String name, Optional<String> fails) throws UnreadableException {
             String text = folder.read(name);
             return ArchitectureFile.read(text, diagnostics.in(shown.resolve(name)))
                     .map(architecture -> new Sample(text, architecture, fails));
@@ -139,13 +133,11 @@ public record DesignInterviews(
     }
 
     private static DesignInterview interview(
-            Slug slug,
-            Whole whole,
-            List<Walkthrough.Question> walkthrough,
-            Sample reference,
-            List<Sample> flawed) {
-        List<String> load =
-                whole.estimates().stream().filter(Estimate::load).map(Estimate::id).toList();
+            Slug slug, Whole whole, List<Walkthrough.Question> walkthrough, Sample reference, List<Sample> flawed) {
+        List<String> load = whole.estimates().stream()
+                .filter(Estimate::load)
+                .map(Estimate::id)
+                .toList();
         return new DesignInterview(
                 slug,
                 whole.title(),
@@ -156,8 +148,7 @@ public record DesignInterviews(
                 scales(whole.scale()),
                 whole.varies(),
                 whole.requests().isEmpty()
-                        ? List.of(
-                                new RequestType("request", load.getFirst(), false, List.of(STORED)))
+                        ? List.of(new RequestType("request", load.getFirst(), false, List.of(STORED)))
                         : whole.requests(),
                 new Speeds(whole.parts()),
                 whole.facts(),
@@ -202,24 +193,20 @@ public record DesignInterviews(
 
     /// Every name in a formula has to be known where it's used.
     private static void check(Whole whole, Lines at) {
-        scales(whole.scale())
-                .forEach((level, scale) -> {
-                    Map<String, Quantity> names = scale.names();
-                    for (Estimate estimate : whole.estimates()) {
-                        Optional<Quantity> result =
-                                at.of(estimate, "formula")
-                                        .built(() ->
-                                                estimate.calculated(estimate.formula(), names));
-                        result.ifPresent(it -> names.put(estimate.id(), it));
-                        for (Estimate.Slip slip : estimate.slips()) {
-                            at.of(slip, "formula")
-                                    .built(() -> estimate.calculated(slip.formula(), names));
-                        }
-                    }
-                    for (RequestType type : whole.requests()) {
-                        at.of(type, "rate").built(() -> Calculator.calculate(type.rate(), names));
-                    }
-                });
+        scales(whole.scale()).forEach((level, scale) -> {
+            Map<String, Quantity> names = scale.names();
+            for (Estimate estimate : whole.estimates()) {
+                Optional<Quantity> result =
+                        at.of(estimate, "formula").built(() -> estimate.calculated(estimate.formula(), names));
+                result.ifPresent(it -> names.put(estimate.id(), it));
+                for (Estimate.Slip slip : estimate.slips()) {
+                    at.of(slip, "formula").built(() -> estimate.calculated(slip.formula(), names));
+                }
+            }
+            for (RequestType type : whole.requests()) {
+                at.of(type, "rate").built(() -> Calculator.calculate(type.rate(), names));
+            }
+        });
         if (whole.estimates().stream().filter(Estimate::load).count() != 1) {
             at.of(whole, "estimates").mistake("exactly one estimate needs load: true");
         }
@@ -229,12 +216,10 @@ public record DesignInterviews(
         Set<String> ids = new HashSet<>();
         for (Walkthrough.Question question : all.questions()) {
             if (!Slug.isSlug(question.id()) || !ids.add(question.id())) {
-                at.of(question, "id")
-                        .mistake("each question needs an id of its own, like catch-up");
+                at.of(question, "id").mistake("each question needs an id of its own, like catch-up");
             }
             if (question.wrong().size() < 3 || question.reply(question.right()).isPresent()) {
-                at.of(question, "wrong")
-                        .mistake("list at least three answers besides the right one");
+                at.of(question, "wrong").mistake("list at least three answers besides the right one");
             }
         }
     }
@@ -249,10 +234,9 @@ public record DesignInterviews(
         var numbers = new HashMap<String, Double>();
         mapping.entries()
                 .orElse(Map.of())
-                .forEach((name, value) ->
-                        value.text()
-                                .flatMap(text -> value.built(() -> number(text)))
-                                .ifPresent(number -> numbers.put(name, number)));
+                .forEach((name, value) -> value.text()
+                        .flatMap(text -> value.built(() -> number(text)))
+                        .ifPresent(number -> numbers.put(name, number)));
         return numbers;
     }
 }

@@ -53,6 +53,7 @@ final class DiveRuns {
 
     Optional<DiveRun> last(DeepDive dive) {
         return Optional.ofNullable(untested.get(dive.id()))
-                .or(() -> runs.getOrDefault(dive.id(), List.of()).reversed().stream().findFirst());
+                .or(() -> runs.getOrDefault(dive.id(), List.of()).reversed().stream()
+                        .findFirst());
     }
 }

@@ -41,11 +41,9 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
     }
 
     /// @return empty if the text has a mistake
-    public static Optional<Drawing> read(
-            String text, DesignInterview interview, Scale scale, Mistakes mistakes) {
+    public static Optional<Drawing> read(String text, DesignInterview interview, Scale scale, Mistakes mistakes) {
         Map<String, Double> rates = interview.rates(scale);
-        Optional<Architecture> sketch =
-                ArchitectureFile.sketch(text, List.copyOf(rates.keySet()), mistakes);
+        Optional<Architecture> sketch = ArchitectureFile.sketch(text, List.copyOf(rates.keySet()), mistakes);
         if (sketch.filter(it -> it.components().size() > PARTS_MAX).isPresent()) {
             mistakes.at(0, "there are more than " + PARTS_MAX + " parts: merge some");
             return Optional.empty();
@@ -59,15 +57,9 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
         return drawing;
     }
 
-    private static Drawing of(
-            Architecture sketch,
-            DesignInterview interview,
-            Scale scale,
-            Map<String, Double> rates) {
-        Architecture design =
-                sketch.withRequests(kind ->
-                        kind.times(rates.getOrDefault(kind.name(), 0.0))
-                                .with(Patience.ENDLESS.within(PATIENCE_SECONDS)));
+    private static Drawing of(Architecture sketch, DesignInterview interview, Scale scale, Map<String, Double> rates) {
+        Architecture design = sketch.withRequests(kind ->
+                kind.times(rates.getOrDefault(kind.name(), 0.0)).with(Patience.ENDLESS.within(PATIENCE_SECONDS)));
         for (Component each : sketch.components().values()) {
             design = design.with(standard(each, sketch, interview.speeds()));
         }
@@ -85,7 +77,8 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
             RequestKind request = design.requests().get(i);
             for (Need need : type.needs()) {
                 var reach = new Reach(design, request, need);
-                double machines = need.machines().map(it -> interview.value(it, scale)).orElse(0.0);
+                double machines =
+                        need.machines().map(it -> interview.value(it, scale)).orElse(0.0);
                 if (!reach.isMet() || reach.machines() < machines) {
                     unmet.add(need);
                 }
@@ -99,17 +92,14 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
         Kind kind = kind(drawn, sketch);
         boolean isCache = Speeds.isCache(kind);
         // A cache that calls something asks it for what it doesn't have.
-        Component part =
-                isCache && drawn.misses().isEmpty()
-                        ? drawn.withSteps(List.of(), drawn.calls())
-                        : isCache
-                                ? drawn
-                                : drawn.withSteps(
-                                        Stream.concat(
-                                                        drawn.calls().stream(),
-                                                        drawn.misses().stream())
-                                                .toList(),
-                                        List.of());
+        Component part = isCache && drawn.misses().isEmpty()
+                ? drawn.withSteps(List.of(), drawn.calls())
+                : isCache
+                        ? drawn
+                        : drawn.withSteps(
+                                Stream.concat(drawn.calls().stream(), drawn.misses().stream())
+                                        .toList(),
+                                List.of());
         part = part.withCalls(call -> standard(call, sketch));
         int servers = kind == Kind.MEMORY || kind == Kind.EXTERNAL ? PLENTY : part.servers();
         return new Component(
@@ -138,16 +128,15 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
     private static Call standard(Call call, Architecture sketch) {
         Patience old = call.patience();
         return (kind(sketch.component(call.to())) == Kind.INDEX ? call.withTimes(1) : call)
-                .with(
-                        new Patience(
-                                old.timeout(),
-                                Math.min(old.retries(), RETRIES_MAX),
-                                old.backoff(),
-                                old.jitter(),
-                                old.budget(),
-                                old.breaker(),
-                                old.fallback(),
-                                old.required()));
+                .with(new Patience(
+                        old.timeout(),
+                        Math.min(old.retries(), RETRIES_MAX),
+                        old.backoff(),
+                        old.jitter(),
+                        old.budget(),
+                        old.breaker(),
+                        old.fallback(),
+                        old.required()));
     }
 
     /// Only a program has memory of its own. Anywhere else, it's a cache with machines.
@@ -157,13 +146,11 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
         if (kind != Kind.MEMORY && !isFree) {
             return kind;
         }
-        boolean isInside =
-                sketch.requests().stream().noneMatch(each -> each.entry().equals(drawn.name()))
-                        && sketch.components().values().stream()
-                                .filter(each ->
-                                        each.allCalls()
-                                                .anyMatch(it -> it.to().equals(drawn.name())))
-                                .allMatch(each -> PROGRAMS.contains(kind(each)));
+        boolean isInside = sketch.requests().stream()
+                        .noneMatch(each -> each.entry().equals(drawn.name()))
+                && sketch.components().values().stream()
+                        .filter(each -> each.allCalls().anyMatch(it -> it.to().equals(drawn.name())))
+                        .allMatch(each -> PROGRAMS.contains(kind(each)));
         return isInside ? Kind.MEMORY : Kind.CACHE;
     }
 
@@ -204,16 +191,13 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
                                     + " blocks while it waits for other parts, so it serves fewer requests than its speed suggests.")
                     .filter(_ -> part.blocking());
         }
-        String gets =
-                Math.abs(calls - 1) < 0.005
-                        ? "every request reaches it once"
-                        : calls < 1
-                                ? Measured.share(calls).toLowerCase(Locale.ROOT)
-                                        + " of requests reach it"
-                                : "each request reaches it " + Quantity.of(calls) + " times";
-        return Optional.of(
-                "In this system, one machine of %s serves %s/s. It has %s, and %s."
-                        .formatted(name, Quantity.of(one), Quantity.of(all / one), gets));
+        String gets = Math.abs(calls - 1) < 0.005
+                ? "every request reaches it once"
+                : calls < 1
+                        ? Measured.share(calls).toLowerCase(Locale.ROOT) + " of requests reach it"
+                        : "each request reaches it " + Quantity.of(calls) + " times";
+        return Optional.of("In this system, one machine of %s serves %s/s. It has %s, and %s."
+                .formatted(name, Quantity.of(one), Quantity.of(all / one), gets));
     }
 
     /// The names of parts that are connected to nothing, or that only pass requests on and have
@@ -221,18 +205,13 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
     List<String> idle() {
         Set<String> called = new HashSet<>();
         architecture.requests().forEach(kind -> called.add(kind.entry()));
-        architecture.components().values().stream()
-                .flatMap(Component::allCalls)
-                .forEach(call -> {
-                    called.add(call.to());
-                    call.patience().fallback().ifPresent(called::add);
-                });
+        architecture.components().values().stream().flatMap(Component::allCalls).forEach(call -> {
+            called.add(call.to());
+            call.patience().fallback().ifPresent(called::add);
+        });
         return architecture.components().values().stream()
                 .filter(each -> each.allCalls().findAny().isEmpty())
-                .filter(each ->
-                        !called.contains(each.name())
-                                || kind(each) == Kind.CDN
-                                || kind(each) == Kind.BALANCER)
+                .filter(each -> !called.contains(each.name()) || kind(each) == Kind.CDN || kind(each) == Kind.BALANCER)
                 .map(Component::name)
                 .toList();
     }
@@ -246,14 +225,17 @@ public record Drawing(Architecture architecture, List<Need> unmet) {
     ///
     /// @param dive empty for the busiest hour, after which they point out any missing part
     public String hint(Optional<DeepDive> dive) {
-        return broken().or(() ->
-                        dive.isPresent() ? unmet(dive.get().id()) : unmet.stream().findFirst())
+        return broken().or(() -> dive.isPresent()
+                        ? unmet(dive.get().id())
+                        : unmet.stream().findFirst())
                 .map(Need::hint)
                 .orElse("");
     }
 
     /// The first missing need that costs this deep dive.
     Optional<Need> unmet(String dive) {
-        return unmet.stream().filter(need -> need.costs().equals(Optional.of(dive))).findFirst();
+        return unmet.stream()
+                .filter(need -> need.costs().equals(Optional.of(dive)))
+                .findFirst();
     }
 }

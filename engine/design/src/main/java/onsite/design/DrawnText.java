@@ -52,8 +52,7 @@ public final class DrawnText {
     ///   begin at the new part
     /// @param isSketch whether it's for an interview
     /// @throws IllegalArgumentException with a sentence if the text can't be edited
-    public static Added add(
-            String text, Part part, Optional<String> caller, String kind, boolean isSketch) {
+    public static Added add(String text, Part part, Optional<String> caller, String kind, boolean isSketch) {
         DrawnText drawn = of(text);
         String name = drawn.unused(part.component());
         MappingNode settings = (MappingNode) composed("{" + part.settings(isSketch) + "}");
@@ -85,7 +84,8 @@ public final class DrawnText {
         int before = drawn.calls(from).size();
         drawn.removeCalls(drawn.component(from), to);
         if (drawn.calls(from).size() == before) {
-            String kind = value(drawn.component(to), "kind").map(YamlNodes::word).orElse("");
+            String kind =
+                    value(drawn.component(to), "kind").map(YamlNodes::word).orElse("");
             drawn.call(from, to, kind.equals("queue") || kind.equals("worker"));
         }
         return drawn.text();
@@ -115,13 +115,10 @@ public final class DrawnText {
     public static String setCall(String text, String from, String to, String key, String value) {
         DrawnText drawn = of(text);
         List<String> words = List.of(value.strip().split(",\\s*", -1));
-        Node node =
-                words.size() == 1
-                        ? scalar(words.getFirst())
-                        : new SequenceNode(
-                                Tag.SEQ,
-                                words.stream().<Node>map(YamlNodes::scalar).toList(),
-                                FlowStyle.FLOW);
+        Node node = words.size() == 1
+                ? scalar(words.getFirst())
+                : new SequenceNode(
+                        Tag.SEQ, words.stream().<Node>map(YamlNodes::scalar).toList(), FlowStyle.FLOW);
         for (MappingNode call : callsTo(drawn.component(from), to)) {
             if (value.isBlank()) {
                 call.getValue().removeIf(is(key));
@@ -136,13 +133,11 @@ public final class DrawnText {
     private static List<MappingNode> callsTo(MappingNode caller, String to) {
         List<MappingNode> found = new ArrayList<>();
         for (NodeTuple each : caller.getValue()) {
-            if (CALLS.contains(word(each.getKeyNode()))
-                    && each.getValueNode() instanceof SequenceNode list) {
+            if (CALLS.contains(word(each.getKeyNode())) && each.getValueNode() instanceof SequenceNode list) {
                 list.getValue().replaceAll(call -> word(call).equals(to) ? callOf(to) : call);
                 for (Node call : list.getValue()) {
                     if (call instanceof MappingNode mapping) {
-                        found.addAll(
-                                callee(call).equals(to) ? List.of(mapping) : callsTo(mapping, to));
+                        found.addAll(callee(call).equals(to) ? List.of(mapping) : callsTo(mapping, to));
                     }
                 }
             }
@@ -174,18 +169,14 @@ public final class DrawnText {
         DrawnText drawn = of(text);
         drawn.component(old);
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "Use letters, digits and hyphens for a name, such as post-database.");
+            throw new IllegalArgumentException("Use letters, digits and hyphens for a name, such as post-database.");
         }
         if (value(drawn.components(), name).isPresent()) {
             throw new IllegalArgumentException("There's already a component called " + name + ".");
         }
         drawn.components()
                 .getValue()
-                .replaceAll(each ->
-                        is(old).test(each)
-                                ? new NodeTuple(scalar(name), each.getValueNode())
-                                : each);
+                .replaceAll(each -> is(old).test(each) ? new NodeTuple(scalar(name), each.getValueNode()) : each);
         refer(drawn.root, old, name);
         return drawn.text();
     }
@@ -202,14 +193,14 @@ public final class DrawnText {
         }
         drawn.root
                 .getValue()
-                .removeIf(each -> is("entry").test(each) && word(each.getValueNode()).equals(name));
+                .removeIf(each ->
+                        is("entry").test(each) && word(each.getValueNode()).equals(name));
         if (value(drawn.root, "requests").orElse(null) instanceof MappingNode kinds) {
             for (NodeTuple kind : kinds.getValue()) {
                 if (kind.getValueNode() instanceof MappingNode keys) {
                     keys.getValue()
-                            .removeIf(each ->
-                                    is("entry").test(each)
-                                            && word(each.getValueNode()).equals(name));
+                            .removeIf(each -> is("entry").test(each)
+                                    && word(each.getValueNode()).equals(name));
                 }
             }
         }
@@ -232,19 +223,17 @@ public final class DrawnText {
         return value(components(), name)
                 .filter(MappingNode.class::isInstance)
                 .map(MappingNode.class::cast)
-                .orElseThrow(() ->
-                        new IllegalArgumentException("There's no component called " + name + "."));
+                .orElseThrow(() -> new IllegalArgumentException("There's no component called " + name + "."));
     }
 
     /// A cache calls others only for what it doesn't have.
     private void call(String from, String to, boolean isAsynchronous) {
         MappingNode caller = component(from);
-        boolean isCache =
-                value(caller, "hits").isPresent()
-                        || value(caller, "keys").isPresent()
-                        || value(caller, "kind")
-                                .filter(kind -> word(kind).matches("cache|memory|cdn"))
-                                .isPresent();
+        boolean isCache = value(caller, "hits").isPresent()
+                || value(caller, "keys").isPresent()
+                || value(caller, "kind")
+                        .filter(kind -> word(kind).matches("cache|memory|cdn"))
+                        .isPresent();
         String key = isCache ? "misses" : "calls";
         if (!(value(caller, key).orElse(null) instanceof SequenceNode)) {
             put(caller, key, new SequenceNode(Tag.SEQ, new ArrayList<>(), FlowStyle.FLOW));
@@ -260,8 +249,7 @@ public final class DrawnText {
     private List<Node> calls(String from) {
         List<Node> calls = new ArrayList<>();
         for (NodeTuple each : component(from).getValue()) {
-            if (CALLS.contains(word(each.getKeyNode()))
-                    && each.getValueNode() instanceof SequenceNode list) {
+            if (CALLS.contains(word(each.getKeyNode())) && each.getValueNode() instanceof SequenceNode list) {
                 calls.addAll(list.getValue());
             }
         }
@@ -271,8 +259,7 @@ public final class DrawnText {
     private void removeCalls(MappingNode caller, String to) {
         List<NodeTuple> kept = new ArrayList<>();
         for (NodeTuple each : caller.getValue()) {
-            if (CALLS.contains(word(each.getKeyNode()))
-                    && each.getValueNode() instanceof SequenceNode list) {
+            if (CALLS.contains(word(each.getKeyNode())) && each.getValueNode() instanceof SequenceNode list) {
                 boolean removed = list.getValue().removeIf(call -> callee(call).equals(to));
                 if (removed && list.getValue().isEmpty()) {
                     continue;
@@ -304,14 +291,12 @@ public final class DrawnText {
             list.getValue().forEach(each -> refer(each, old, name));
         }
         if (node instanceof MappingNode mapping) {
-            mapping.setValue(
-                    mapping.getValue().stream()
-                            .map(each ->
-                                    REFERENCES.contains(word(each.getKeyNode()))
-                                                    && word(each.getValueNode()).equals(old)
-                                            ? new NodeTuple(each.getKeyNode(), scalar(name))
-                                            : each)
-                            .collect(Collectors.toCollection(ArrayList::new)));
+            mapping.setValue(mapping.getValue().stream()
+                    .map(each -> REFERENCES.contains(word(each.getKeyNode()))
+                                    && word(each.getValueNode()).equals(old)
+                            ? new NodeTuple(each.getKeyNode(), scalar(name))
+                            : each)
+                    .collect(Collectors.toCollection(ArrayList::new)));
             mapping.getValue().forEach(each -> refer(each.getValueNode(), old, name));
         }
     }

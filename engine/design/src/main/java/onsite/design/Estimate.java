@@ -49,9 +49,7 @@ public record Estimate(
         boolean isRate = !one.times().isEmpty();
         boolean isPerSecond = result.times().equals(Map.of(Quantity.Time.SECOND, -1));
         return new Quantity(
-                value,
-                bytes,
-                isPerSecond || isRate && !result.times().isEmpty() ? result.times() : one.times());
+                value, bytes, isPerSecond || isRate && !result.times().isEmpty() ? result.times() : one.times());
     }
 
     /// A result as people read it, such as `7,083/s`.

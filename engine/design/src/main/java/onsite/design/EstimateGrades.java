@@ -35,8 +35,7 @@ public final class EstimateGrades {
     private EstimateGrades() {}
 
     /// @param written the candidate's results by the id of the estimate
-    public static List<Grade> of(
-            DesignInterview interview, Scale scale, Map<String, Quantity> written) {
+    public static List<Grade> of(DesignInterview interview, Scale scale, Map<String, Quantity> written) {
         Map<String, Quantity> truth = scale.names();
         Map<String, Quantity> own = scale.names();
         Map<String, String> formulas = new HashMap<>();
@@ -51,26 +50,13 @@ public final class EstimateGrades {
                     Optional.ofNullable(written.get(estimate.id())).map(estimate::inUnit);
             own.put(estimate.id(), result.filter(right::isLike).orElse(following));
             boolean close = result.filter(it -> estimate.isClose(it, right)).isPresent();
-            boolean consistent = result.filter(it -> estimate.isClose(it, following)).isPresent();
-            Optional<Estimate.Slip> slip =
-                    result.filter(_ -> !close && !consistent)
-                            .flatMap(it ->
-                                    estimate.slips().stream()
-                                            .filter(each ->
-                                                    isNear(
-                                                            it,
-                                                            estimate.calculated(
-                                                                    each.formula(), truth)))
-                                            .findFirst());
-            grades.add(
-                    new Grade(
-                            estimate,
-                            result,
-                            right,
-                            formula + " = " + right,
-                            close,
-                            consistent,
-                            slip));
+            boolean consistent =
+                    result.filter(it -> estimate.isClose(it, following)).isPresent();
+            Optional<Estimate.Slip> slip = result.filter(_ -> !close && !consistent)
+                    .flatMap(it -> estimate.slips().stream()
+                            .filter(each -> isNear(it, estimate.calculated(each.formula(), truth)))
+                            .findFirst());
+            grades.add(new Grade(estimate, result, right, formula + " = " + right, close, consistent, slip));
         }
         return List.copyOf(grades);
     }
@@ -88,18 +74,13 @@ public final class EstimateGrades {
     }
 
     /// The formula with numbers for its names. The load is a sum, and shows each of its terms.
-    private static String spelled(
-            Estimate estimate, Map<String, Quantity> truth, Map<String, String> formulas) {
+    private static String spelled(Estimate estimate, Map<String, Quantity> truth, Map<String, String> formulas) {
         return TERM.matcher(estimate.formula().replace("*", "×").replace("/", "÷"))
                 .replaceAll(term -> {
                     String name = term.group();
-                    Quantity value =
-                            name.matches("\\d+")
-                                    ? Quantity.of(Double.parseDouble(name))
-                                    : truth.get(name);
+                    Quantity value = name.matches("\\d+") ? Quantity.of(Double.parseDouble(name)) : truth.get(name);
                     String words = value == null ? name : value.toString();
-                    return Matcher.quoteReplacement(
-                            estimate.load() ? formulas.getOrDefault(name, words) : words);
+                    return Matcher.quoteReplacement(estimate.load() ? formulas.getOrDefault(name, words) : words);
                 });
     }
 

@@ -46,17 +46,13 @@ public record Fact(
 
     /// What a design has to meet because of it: one of the constants, or the id of a deep dive.
     Optional<String> requirement() {
-        return shows.flatMap(it ->
-                it.dive()
-                        .or(() -> it.slip().map(_ -> PEAK))
-                        .or(() ->
-                                it.objective()
-                                        .map(measure ->
-                                                switch (measure) {
-                                                    case LATENCY, FRESHNESS -> SPEED;
-                                                    case ERRORS -> PEAK;
-                                                    case COST -> COST;
-                                                })));
+        return shows.flatMap(it -> it.dive()
+                .or(() -> it.slip().map(_ -> PEAK))
+                .or(() -> it.objective().map(measure -> switch (measure) {
+                    case LATENCY, FRESHNESS -> SPEED;
+                    case ERRORS -> PEAK;
+                    case COST -> COST;
+                })));
     }
 
     /// Whether it reveals the budget.

@@ -57,12 +57,8 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
             return machineLost(design, standIn.get());
         }
         Setting set = event.set().get();
-        Kind kind =
-                Drawing.kind(
-                        interview
-                                .reference()
-                                .architecture()
-                                .component(event.component().orElseThrow()));
+        Kind kind = Drawing.kind(
+                interview.reference().architecture().component(event.component().orElseThrow()));
         if (set.hits().isPresent()) {
             Set<Kind> kinds = new HashSet<>(event.also().map(Need::kinds).orElse(Set.of()));
             kinds.add(kind);
@@ -100,39 +96,23 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
     }
 
     private static Settings hits(double share) {
-        return new Settings(
-                Optional.of(share),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return new Settings(Optional.of(share), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private static Settings errors(double share) {
-        return new Settings(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(share));
+        return new Settings(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(share));
     }
 
     private static Settings servers(int servers, int waiting) {
         return new Settings(
-                Optional.empty(),
-                Optional.of(servers),
-                Optional.empty(),
-                Optional.of(waiting),
-                Optional.empty());
+                Optional.empty(), Optional.of(servers), Optional.empty(), Optional.of(waiting), Optional.empty());
     }
 
     /// One machine of a part dies.
     static Fault machineLost(Architecture design, Component part) {
         int left = (int) ((long) part.servers() * (part.machines() - 1) / part.machines());
         Settings settings =
-                left > 0
-                        ? servers(left, part.queue())
-                        : part.cache().isPresent() ? hits(0) : errors(1);
+                left > 0 ? servers(left, part.queue()) : part.cache().isPresent() ? hits(0) : errors(1);
         return new Fault(design, List.of(new Hit(part.name(), settings)), Optional.empty());
     }
 
@@ -141,16 +121,11 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
     /// @param dead whether caches that have nothing behind them fail
     private static Fault emptied(Architecture design, Set<Kind> kinds, boolean dead) {
         Set<String> shields = Drawing.behind(design, Set.of(Kind.CDN));
-        List<Hit> hit =
-                parts(design, each -> kinds.contains(Drawing.kind(each))).stream()
-                        .filter(each ->
-                                Drawing.kind(each) != Kind.CDN || !shields.contains(each.name()))
-                        .filter(each -> dead || each.cache().isPresent())
-                        .map(each ->
-                                new Hit(
-                                        each.name(),
-                                        each.cache().isPresent() ? hits(0) : errors(1)))
-                        .toList();
+        List<Hit> hit = parts(design, each -> kinds.contains(Drawing.kind(each))).stream()
+                .filter(each -> Drawing.kind(each) != Kind.CDN || !shields.contains(each.name()))
+                .filter(each -> dead || each.cache().isPresent())
+                .map(each -> new Hit(each.name(), each.cache().isPresent() ? hits(0) : errors(1)))
+                .toList();
         return new Fault(design, hit, Optional.empty());
     }
 
@@ -158,16 +133,14 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
     private static Fault hung(Architecture design, Kind kind) {
         Demand demand = Demand.of(design);
         Predicate<Component> same = each -> Drawing.kind(each) == kind;
-        List<Component> hung =
-                Stream.<Predicate<Component>>of(
-                                same.and(each -> each.cache().isEmpty()),
-                                same,
-                                each -> kind == Kind.CACHE && Drawing.kind(each) == Kind.DATABASE)
-                        .map(which ->
-                                parts(design, which.and(each -> demand.rate(each.name()) > 0)))
-                        .filter(found -> !found.isEmpty())
-                        .findFirst()
-                        .orElse(List.of());
+        List<Component> hung = Stream.<Predicate<Component>>of(
+                        same.and(each -> each.cache().isEmpty()),
+                        same,
+                        each -> kind == Kind.CACHE && Drawing.kind(each) == Kind.DATABASE)
+                .map(which -> parts(design, which.and(each -> demand.rate(each.name()) > 0)))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
         return new Fault(
                 design,
                 hung.stream()
@@ -176,10 +149,11 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
                 Optional.empty());
     }
 
-    private static Optional<Component> busiestCache(
-            Architecture design, Predicate<Component> which) {
+    private static Optional<Component> busiestCache(Architecture design, Predicate<Component> which) {
         Demand demand = Demand.of(design);
-        return parts(design, each -> Drawing.kind(each) == Kind.CACHE && each.cache().isPresent())
+        return parts(
+                        design,
+                        each -> Drawing.kind(each) == Kind.CACHE && each.cache().isPresent())
                 .stream()
                 .filter(which)
                 .max(Comparator.comparingDouble(each -> demand.rate(each.name())));
@@ -192,24 +166,18 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
             return none(design);
         }
         String name = found.get().name();
-        Optional<String> fallback =
-                design.components().values().stream()
-                        .flatMap(Component::allCalls)
-                        .filter(call -> call.to().equals(name))
-                        .flatMap(call -> call.patience().fallback().stream())
-                        .findFirst();
+        Optional<String> fallback = design.components().values().stream()
+                .flatMap(Component::allCalls)
+                .filter(call -> call.to().equals(name))
+                .flatMap(call -> call.patience().fallback().stream())
+                .findFirst();
         Architecture changed = design;
         for (Component each : design.components().values()) {
-            changed =
-                    changed.with(
-                            each.withCalls(call ->
-                                    call.to().equals(name) && call.patience().fallback().isEmpty()
-                                            ? call.with(
-                                                    call.patience()
-                                                            .failing(
-                                                                    fallback,
-                                                                    call.patience().required()))
-                                            : call));
+            changed = changed.with(each.withCalls(
+                    call -> call.to().equals(name) && call.patience().fallback().isEmpty()
+                            ? call.with(call.patience()
+                                    .failing(fallback, call.patience().required()))
+                            : call));
         }
         double hits = found.get().cache().orElseThrow() instanceof Cache.Hits it ? it.share() : 0;
         Settings settings = fallback.isPresent() ? errors(share) : hits(hits * (1 - share));
@@ -221,8 +189,7 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
     private static Fault hotKey(Architecture design, double share) {
         Set<String> spared = Drawing.behind(design, Set.of(Kind.MEMORY));
         Predicate<Component> exposed = each -> !spared.contains(each.name()) && each.machines() > 1;
-        Optional<Component> found =
-                StandIn.forCache(design).filter(exposed).or(() -> busiestCache(design, exposed));
+        Optional<Component> found = StandIn.forCache(design).filter(exposed).or(() -> busiestCache(design, exposed));
         if (found.isEmpty()) {
             return none(design);
         }
@@ -231,59 +198,49 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
         Call hot = Call.to(cache.name() + HOT);
         Call others = Call.to(cache.name() + OTHERS);
         List<Step> steps = new ArrayList<>();
-        steps.add(
-                new Step.Choice(List.of(hot.withShare(share), others.withShare(1 - share)), false)
-                        .map(call -> call.only(reads)));
+        steps.add(new Step.Choice(List.of(hot.withShare(share), others.withShare(1 - share)), false)
+                .map(call -> call.only(reads)));
         for (RequestKind kind : design.requests().subList(1, design.requests().size())) {
-            boolean writes =
-                    design.components().values().stream()
-                            .flatMap(Component::allCalls)
-                            .anyMatch(it ->
-                                    it.to().equals(cache.name())
-                                            && it.isFor(kind.name())
-                                            && it.write());
+            boolean writes = design.components().values().stream()
+                    .flatMap(Component::allCalls)
+                    .anyMatch(it -> it.to().equals(cache.name()) && it.isFor(kind.name()) && it.write());
             steps.add(others.only(kind.name()).withWrite(writes));
         }
-        var router =
-                new Component(
-                        cache.name(),
-                        Optional.of(Kind.POOL),
-                        Component.UNLIMITED,
-                        1,
-                        Distribution.Constant.ZERO,
-                        0,
-                        false,
-                        Double.POSITIVE_INFINITY,
-                        0,
-                        Optional.empty(),
-                        steps,
-                        List.of(),
-                        Optional.of(0.0));
+        var router = new Component(
+                cache.name(),
+                Optional.of(Kind.POOL),
+                Component.UNLIMITED,
+                1,
+                Distribution.Constant.ZERO,
+                0,
+                false,
+                Double.POSITIVE_INFINITY,
+                0,
+                Optional.empty(),
+                steps,
+                List.of(),
+                Optional.of(0.0));
         int slots = Drawing.kind(cache).slots();
         Component one = cache.named(hot.to()).withServers(slots);
-        return none(
-                design.with(router)
-                        .with(one.cache().isPresent() ? one.with(new Cache.Hits(1)) : one)
-                        .with(cache.named(others.to()).withServers(cache.servers() - slots)));
+        return none(design.with(router)
+                .with(one.cache().isPresent() ? one.with(new Cache.Hits(1)) : one)
+                .with(cache.named(others.to()).withServers(cache.servers() - slots)));
     }
 
     /// The work goes to the least busy workers that get such requests. Without workers, it arrives
     /// like any other request.
     private static Fault burst(Event event, Architecture design, double jobs) {
-        RequestKind kind =
-                design.requests().stream()
-                        .filter(each -> event.of().equals(Optional.of(each.name())))
-                        .findFirst()
-                        .orElse(design.requests().getLast());
+        RequestKind kind = design.requests().stream()
+                .filter(each -> event.of().equals(Optional.of(each.name())))
+                .findFirst()
+                .orElse(design.requests().getLast());
         if (event.unless().isPresent() && merges(design)) {
             return none(design);
         }
-        Demand demand =
-                Demand.of(design.withRequests(each -> each.times(each.equals(kind) ? 1 : 0)));
-        Optional<Component> workers =
-                parts(design, each -> Drawing.kind(each) == Kind.WORKER).stream()
-                        .filter(each -> demand.rate(each.name()) > 0)
-                        .min(Comparator.comparingDouble(each -> demand.rate(each.name())));
+        Demand demand = Demand.of(design.withRequests(each -> each.times(each.equals(kind) ? 1 : 0)));
+        Optional<Component> workers = parts(design, each -> Drawing.kind(each) == Kind.WORKER).stream()
+                .filter(each -> demand.rate(each.name()) > 0)
+                .min(Comparator.comparingDouble(each -> demand.rate(each.name())));
         if (workers.isEmpty()) {
             double factor = 1 + jobs / BURST_SECONDS / Trial.rate(kind);
             return none(design.withRequests(each -> each.equals(kind) ? each.times(factor) : each));
@@ -293,8 +250,7 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
         requests.remove(kind);
         requests.addFirst(kind);
         return new Fault(
-                new Architecture(
-                        requests, design.components(), List.of(), 0, 1, 1, Optional.empty()),
+                new Architecture(requests, design.components(), List.of(), 0, 1, 1, Optional.empty()),
                 List.of(),
                 Optional.of(new Burst(workers.get().name(), (int) Math.round(jobs))));
     }
@@ -306,15 +262,14 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
         RequestKind reads = design.requests().getFirst();
         Set<Kind> kinds = Need.kinds("cache or memory or database");
         for (Component service : design.components().values()) {
-            List<Component> sources =
-                    service.calls().stream()
-                            .flatMap(step -> step.calls().stream())
-                            .filter(call -> call.isFor(reads.name()) && call.waits())
-                            .filter(call -> demand.rate(call) > 0.9 * Trial.rate(reads))
-                            .map(call -> design.component(call.to()))
-                            .filter(to -> kinds.contains(Drawing.kind(to)))
-                            .distinct()
-                            .toList();
+            List<Component> sources = service.calls().stream()
+                    .flatMap(step -> step.calls().stream())
+                    .filter(call -> call.isFor(reads.name()) && call.waits())
+                    .filter(call -> demand.rate(call) > 0.9 * Trial.rate(reads))
+                    .map(call -> design.component(call.to()))
+                    .filter(to -> kinds.contains(Drawing.kind(to)))
+                    .distinct()
+                    .toList();
             List<String> behind =
                     sources.stream().flatMap(Component::allCalls).map(Call::to).toList();
             if (sources.stream().filter(it -> !behind.contains(it.name())).count() >= 2) {
@@ -326,16 +281,15 @@ record Fault(Architecture design, List<Hit> hit, Optional<Burst> burst) {
 
     /// The same, with clients that try again at once.
     Fault retried(int retries) {
-        var patience =
-                new Patience(
-                        Drawing.PATIENCE_SECONDS,
-                        retries,
-                        0,
-                        false,
-                        Double.POSITIVE_INFINITY,
-                        Optional.empty(),
-                        Optional.empty(),
-                        true);
+        var patience = new Patience(
+                Drawing.PATIENCE_SECONDS,
+                retries,
+                0,
+                false,
+                Double.POSITIVE_INFINITY,
+                Optional.empty(),
+                Optional.empty(),
+                true);
         return new Fault(design.withRequests(kind -> kind.with(patience)), hit, burst);
     }
 }

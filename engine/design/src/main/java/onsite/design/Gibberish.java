@@ -14,15 +14,11 @@ final class Gibberish {
     private static final Pattern WORD = Pattern.compile("\\p{L}+");
     private static final Pattern CLAUSE = Pattern.compile("[.,;:!?()/+=>\\n]|\\s-\\s");
     private static final Pattern MASHED =
-            Pattern.compile(
-                    ".*(asdf|sdfg|dfgh|fghj|ghjk|hjkl|qwer|uiop|zxcv|xcvb|[b-df-hj-np-tv-xz]{6}).*"
-                            + "|(.)\\2{3,}|lorem|ipsum|dolor|blah?");
+            Pattern.compile(".*(asdf|sdfg|dfgh|fghj|ghjk|hjkl|qwer|uiop|zxcv|xcvb|[b-df-hj-np-tv-xz]{6}).*"
+                    + "|(.)\\2{3,}|lorem|ipsum|dolor|blah?");
 
     /// What holds a sentence together.
-    private static final Set<String> GLUE =
-            Set.copyOf(
-                    words(
-                            """
+    private static final Set<String> GLUE = Set.copyOf(words("""
                             a an the i we you it its they them their my our this that these those
                             is are was be been do does don doesn have has can could will would should
                             must may of to in on at by for from with without per as into over up out
@@ -31,8 +27,7 @@ final class Gibberish {
                             """));
 
     /// What engineers say in an interview about any system.
-    private static final String JARGON =
-            """
+    private static final String JARGON = """
             ack adaptive append async atomic availability backoff backpressure batch bitrate bloom
             bottleneck breaker broker bucket buffer cas cassandra cdn checkpoint circuit clock cluster
             coalesce commit compare conditional consensus consistency constraint counter crdt db dedup
@@ -74,11 +69,11 @@ final class Gibberish {
 
     boolean isAnswer(String text) {
         List<String> words = words(text);
-        long mashed = words.stream().filter(word -> MASHED.matcher(word).matches()).count();
+        long mashed =
+                words.stream().filter(word -> MASHED.matcher(word).matches()).count();
         boolean isMashed = mashed > 0 && 2 * mashed >= words.size();
         boolean isForeign =
-                words.stream().allMatch(this::isStray)
-                        && clauses(text).anyMatch(clause -> clause.size() >= 3);
+                words.stream().allMatch(this::isStray) && clauses(text).anyMatch(clause -> clause.size() >= 3);
         return !isMashed
                 && !isForeign
                 && repeated(text).isEmpty()
@@ -88,9 +83,7 @@ final class Gibberish {
     /// A long run of the field's terms, with next to nothing that relates them to each other.
     private boolean isHeap(List<String> clause) {
         long terms = clause.stream().filter(word -> known.contains(stem(word))).count();
-        return clause.size() >= WORDS_MIN
-                && 7 * glue(clause) < clause.size()
-                && 2 * terms > clause.size();
+        return clause.size() >= WORDS_MIN && 7 * glue(clause) < clause.size() && 2 * terms > clause.size();
     }
 
     /// Whether a long answer only shuffles the words of its question.
@@ -100,8 +93,7 @@ final class Gibberish {
         return words.size() >= WORDS_MIN
                 && words.stream().noneMatch(word -> word.matches("yes|no|not"))
                 && answer.chars().noneMatch(Character::isDigit)
-                && words.stream()
-                        .allMatch(word -> GLUE.contains(word) || asked.contains(stem(word)));
+                && words.stream().allMatch(word -> GLUE.contains(word) || asked.contains(stem(word)));
     }
 
     /// Stricter, because a question that isn't understood can be asked again at no cost.
@@ -116,8 +108,7 @@ final class Gibberish {
     private List<String> repeated(String text) {
         return clauses(text)
                 .filter(clause -> 5 * glue(clause) < clause.size())
-                .flatMap(clause ->
-                        clause.stream().filter(word -> Collections.frequency(clause, word) > 1))
+                .flatMap(clause -> clause.stream().filter(word -> Collections.frequency(clause, word) > 1))
                 .filter(this::isStray)
                 .toList();
     }

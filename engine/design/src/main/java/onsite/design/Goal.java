@@ -8,8 +8,7 @@ import onsite.exercise.Identified;
 /// @param of the requests it's about
 /// @param percentile such as 99; empty if it isn't about a percentile
 /// @param under the limit, such as `500ms`, `0.1%`, or the name of a value of the scale
-public record Goal(
-        Optional<String> of, Optional<Double> percentile, String under, Optional<String> per) {
+public record Goal(Optional<String> of, Optional<Double> percentile, String under, Optional<String> per) {
 
     public enum Measure implements Identified {
         LATENCY,

@@ -3,11 +3,7 @@ package onsite.design;
 import java.util.Optional;
 
 /// The objectives of a system. Those that nobody cares about are empty.
-public record Goals(
-        Optional<Goal> latency,
-        Optional<Goal> errors,
-        Optional<Goal> freshness,
-        Optional<Goal> cost) {
+public record Goals(Optional<Goal> latency, Optional<Goal> errors, Optional<Goal> freshness, Optional<Goal> cost) {
 
     public Optional<Goal> of(Goal.Measure measure) {
         return switch (measure) {

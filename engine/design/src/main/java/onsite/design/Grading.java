@@ -47,14 +47,12 @@ final class Grading {
         }
         rows.add(measured.cost());
         // If the design can't handle the normal peak, report that first.
-        Optional<Flaw> weakest =
-                rows.stream()
-                        .filter(row -> row.flaw().isPresent())
-                        .min(
-                                Comparator.comparing((Row row) -> row.topic() != Topic.PEAK)
-                                        .thenComparingInt(row -> row.points() - row.most())
-                                        .thenComparing(Row::topic))
-                        .flatMap(Row::flaw);
+        Optional<Flaw> weakest = rows.stream()
+                .filter(row -> row.flaw().isPresent())
+                .min(Comparator.comparing((Row row) -> row.topic() != Topic.PEAK)
+                        .thenComparingInt(row -> row.points() - row.most())
+                        .thenComparing(Row::topic))
+                .flatMap(Row::flaw);
         List<String> headline = new ArrayList<>();
         rows.stream()
                 .filter(row -> row.points() == row.most())
@@ -66,8 +64,7 @@ final class Grading {
         int points = rows.stream().mapToInt(Row::points).sum();
         List<String> lacks = lacks(rows);
         // Repairs come after the debrief has shown a design that holds, so they prove nothing.
-        Optional<Grade> vote =
-                Optional.of(Score.vote(points, lacks.isEmpty())).filter(_ -> !over.isRepair());
+        Optional<Grade> vote = Optional.of(Score.vote(points, lacks.isEmpty())).filter(_ -> !over.isRepair());
         return new Marks(rows, headline, weakest, vote, true, Score.withheld(points, lacks));
     }
 
@@ -86,10 +83,9 @@ final class Grading {
     }
 
     private String praise(Topic topic) {
-        boolean repaired =
-                over.interview().faults().stream()
-                        .flatMap(dive -> over.runs().first(dive).stream())
-                        .anyMatch(over::failed);
+        boolean repaired = over.interview().faults().stream()
+                .flatMap(dive -> over.runs().first(dive).stream())
+                .anyMatch(over::failed);
         return topic == Topic.FAULTS && repaired
                 ? "You fixed your design until it survived every fault."
                 : topic.praise();
@@ -97,10 +93,9 @@ final class Grading {
 
     /// What a strong yes would need beyond points.
     private List<String> lacks(List<Row> rows) {
-        boolean survives =
-                rows.stream()
-                        .filter(row -> row.topic() == Topic.FAULTS || row.topic() == Topic.MACHINES)
-                        .allMatch(row -> row.points() == row.most());
+        boolean survives = rows.stream()
+                .filter(row -> row.topic() == Topic.FAULTS || row.topic() == Topic.MACHINES)
+                .allMatch(row -> row.points() == row.most());
         List<String> lacks = new ArrayList<>();
         if (!survives) {
             lacks.add("a design that survives every failure");
@@ -113,26 +108,21 @@ final class Grading {
 
     /// There's not enough to tell after a third of the time, or if the design couldn't run.
     private Optional<Grade> stopped() {
-        boolean isEarly =
-                Score.isEarly(
-                        over.used(over.latest()), Duration.ofMinutes(over.interview().minutes()));
+        boolean isEarly = Score.isEarly(
+                over.used(over.latest()), Duration.ofMinutes(over.interview().minutes()));
         boolean couldRun = drawing.isPresent() || !over.hasDrawn();
         return Optional.of(Grade.STRONG_NO).filter(_ -> !isEarly && couldRun && !over.isRepair());
     }
 
     private Row estimates() {
         List<EstimateGrades.Grade> all = work.counted();
-        List<EstimateGrades.Grade> wrong = all.stream().filter(it -> !work.earns(it)).toList();
-        String measured =
-                wrong.isEmpty()
-                        ? all.stream()
-                                .map(it ->
-                                        it.estimate().label()
-                                                + ": "
-                                                + it.estimate().words(it.right())
-                                                + ".")
-                                .collect(Collectors.joining(" ", "All were close enough. ", ""))
-                        : mistakes(wrong, all.size());
+        List<EstimateGrades.Grade> wrong =
+                all.stream().filter(it -> !work.earns(it)).toList();
+        String measured = wrong.isEmpty()
+                ? all.stream()
+                        .map(it -> it.estimate().label() + ": " + it.estimate().words(it.right()) + ".")
+                        .collect(Collectors.joining(" ", "All were close enough. ", ""))
+                : mistakes(wrong, all.size());
         return new Row(
                 Topic.ESTIMATES,
                 all.size() - wrong.size(),
@@ -140,16 +130,15 @@ final class Grading {
                 measured,
                 wrong.stream()
                         .findFirst()
-                        .map(first ->
-                                new Flaw(
-                                        first.close()
-                                                ? "You didn't show how you got an estimate."
-                                                : first.written().isPresent()
-                                                        ? "An estimate was far off."
-                                                        : "You left out an estimate.",
-                                        mistake(first),
-                                        "Estimate the load and the storage of two other systems on paper.",
-                                        over.drawingBegan())));
+                        .map(first -> new Flaw(
+                                first.close()
+                                        ? "You didn't show how you got an estimate."
+                                        : first.written().isPresent()
+                                                ? "An estimate was far off."
+                                                : "You left out an estimate.",
+                                mistake(first),
+                                "Estimate the load and the storage of two other systems on paper.",
+                                over.drawingBegan())));
     }
 
     /// Each wrong number with its calculation, and one sentence for all that were skipped.
@@ -178,22 +167,20 @@ final class Grading {
 
     private String mistake(EstimateGrades.Grade grade) {
         Estimate estimate = grade.estimate();
-        String typed = over.estimatesBeforeDrawing().getOrDefault(estimate.id(), "").strip();
+        String typed =
+                over.estimatesBeforeDrawing().getOrDefault(estimate.id(), "").strip();
         boolean lacksUnit = estimate.one().bytes() > 0 && typed.matches("[\\d.,]+");
-        String wrote =
-                grade.written()
-                        .map(estimate::words)
-                        .map(it ->
-                                lacksUnit ? typed + " without a unit, which we read as " + it : it)
-                        .map(it -> "you wrote " + it)
-                        .orElse(
-                                isBlank(estimate)
-                                        ? "you didn't estimate this"
-                                        : "you didn't have a number before you started drawing");
-        String guess =
-                grade.close()
-                        ? ", but didn't derive it from this interview's numbers"
-                        : grade.written().isPresent() ? ", which is far off" : "";
+        String wrote = grade.written()
+                .map(estimate::words)
+                .map(it -> lacksUnit ? typed + " without a unit, which we read as " + it : it)
+                .map(it -> "you wrote " + it)
+                .orElse(
+                        isBlank(estimate)
+                                ? "you didn't estimate this"
+                                : "you didn't have a number before you started drawing");
+        String guess = grade.close()
+                ? ", but didn't derive it from this interview's numbers"
+                : grade.written().isPresent() ? ", which is far off" : "";
         return "%s: %s%s.".formatted(estimate.label(), wrote, guess);
     }
 
@@ -217,11 +204,10 @@ final class Grading {
         }
         return drawing.get()
                 .broken()
-                .flatMap(need ->
-                        flaw(
-                                need.missing().orElse("Your design doesn't do its job."),
-                                "It misses this requirement: “" + need.says() + ".”",
-                                need.hint()))
+                .flatMap(need -> flaw(
+                        need.missing().orElse("Your design doesn't do its job."),
+                        "It misses this requirement: “" + need.says() + ".”",
+                        need.hint()))
                 .or(() -> tooSmall(peak.get()))
                 .or(() -> tooExpensive(drawing.get().cost()))
                 .or(this::ungrounded)
@@ -256,9 +242,7 @@ final class Grading {
                                                 Measured.count(peak.load()),
                                                 Measured.label(peak.bottleneck()),
                                                 Measured.count(peak.capacity()))
-                                + (peak.errors() > 0.1
-                                        ? " " + Measured.share(peak.errors()) + " of them failed."
-                                        : ""),
+                                + (peak.errors() > 0.1 ? " " + Measured.share(peak.errors()) + " of them failed." : ""),
                         "Find the bottleneck, and calculate how many machines it needs.")
                 .filter(_ -> peak.drowns());
     }
@@ -266,8 +250,7 @@ final class Grading {
     private Optional<Flaw> tooExpensive(double cost) {
         double budget = over.budget();
         return flaw(
-                        "Your design costs %s times the budget."
-                                .formatted(Measured.count(cost / budget)),
+                        "Your design costs %s times the budget.".formatted(Measured.count(cost / budget)),
                         "It costs %s a month, and you have %s."
                                 .formatted(Measured.dollars(cost), Measured.dollars(budget)),
                         MeasuredPoints.DIVIDE)
@@ -279,26 +262,22 @@ final class Grading {
             return Optional.empty();
         }
         if (work.hasLoad()) {
-            return Optional.of(
-                    new Flaw(
-                            "You drew before sizing the system.",
-                            "You worked out the load, but neither of the other estimates.",
-                            "A design counts once you've calculated the load and one more of them.",
-                            over.drawingBegan()));
+            return Optional.of(new Flaw(
+                    "You drew before sizing the system.",
+                    "You worked out the load, but neither of the other estimates.",
+                    "A design counts once you've calculated the load and one more of them.",
+                    over.drawingBegan()));
         }
         EstimateGrades.Grade load = work.load();
-        return Optional.of(
-                new Flaw(
-                        load.written().isEmpty()
-                                ? "You drew without knowing the load."
-                                : load.close()
-                                        ? "You guessed the load."
-                                        : "You designed for the wrong load.",
-                        load.written().isEmpty()
-                                ? "You had no number for the requests at peak when you started drawing."
-                                : mistake(load),
-                        "Calculate the load first, and then draw a design for it.",
-                        over.drawingBegan()));
+        return Optional.of(new Flaw(
+                load.written().isEmpty()
+                        ? "You drew without knowing the load."
+                        : load.close() ? "You guessed the load." : "You designed for the wrong load.",
+                load.written().isEmpty()
+                        ? "You had no number for the requests at peak when you started drawing."
+                        : mistake(load),
+                "Calculate the load first, and then draw a design for it.",
+                over.drawingBegan()));
     }
 
     private Optional<Flaw> flaw(String headline, String measured, String advice) {

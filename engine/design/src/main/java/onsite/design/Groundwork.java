@@ -15,8 +15,7 @@ import onsite.design.EstimateGrades.Grade;
 record Groundwork(List<Grade> counted, Set<String> derived, boolean isDemanded) {
 
     /// @param texts what the candidate typed, by the id of the estimate
-    static Groundwork of(
-            DesignInterview interview, Scale scale, Map<String, String> texts, boolean isDemanded) {
+    static Groundwork of(DesignInterview interview, Scale scale, Map<String, String> texts, boolean isDemanded) {
         List<Grade> all = EstimateGrades.ofTexts(interview, scale, texts);
         return new Groundwork(
                 all.stream().filter(grade -> interview.counts(grade.estimate())).toList(),
@@ -25,7 +24,10 @@ record Groundwork(List<Grade> counted, Set<String> derived, boolean isDemanded) 
     }
 
     Grade load() {
-        return counted.stream().filter(each -> each.estimate().load()).findFirst().orElseThrow();
+        return counted.stream()
+                .filter(each -> each.estimate().load())
+                .findFirst()
+                .orElseThrow();
     }
 
     List<Grade> others() {

@@ -15,8 +15,7 @@ import onsite.exercise.interview.Level;
 
 /// What the interviewer says. They never praise words, and never object to the same thing twice.
 final class Interviewer {
-    static final String WRAP_UP =
-            "Let's wrap up. What breaks first if we keep growing, and what did you give up?";
+    static final String WRAP_UP = "Let's wrap up. What breaks first if we keep growing, and what did you give up?";
 
     private static final String TOO_SMALL =
             "Nothing has broken yet, and your design already falls behind. {load} requests a second"
@@ -77,10 +76,7 @@ final class Interviewer {
         lines.add(new Line(true, act.get("text"), act.at(), List.of()));
         say(
                 switch (heard) {
-                    case ANSWER ->
-                            compared.add(strong)
-                                    ? "Compare that with a strong answer: " + strong
-                                    : NOTED;
+                    case ANSWER -> compared.add(strong) ? "Compare that with a strong answer: " + strong : NOTED;
                     case GIBBERISH -> AGAIN;
                     case GIBBERISH_AGAIN -> "I still can't follow you. Let's move on.";
                 },
@@ -93,7 +89,10 @@ final class Interviewer {
         say(
                 answer.isRight()
                         ? "Okay."
-                        : answer.question().reply(answer.text()).map(it -> it + " ").orElse("")
+                        : answer.question()
+                                        .reply(answer.text())
+                                        .map(it -> it + " ")
+                                        .orElse("")
                                 + ours,
                 at);
     }
@@ -101,10 +100,9 @@ final class Interviewer {
     void hear(Act act) {
         lines.add(new Line(true, act.get("text"), act.at(), List.of()));
         List<Fact> facts = facts(fact -> act.words("facts").contains(fact.id()));
-        List<String> choices =
-                facts(fact -> act.words("maybe").contains(fact.id())).stream()
-                        .map(fact -> fact.asks().getFirst())
-                        .toList();
+        List<String> choices = facts(fact -> act.words("maybe").contains(fact.id())).stream()
+                .map(fact -> fact.asks().getFirst())
+                .toList();
         if (!facts.isEmpty()) {
             say(answers(facts), act.at());
         } else if (!act.get("reply").isEmpty()) {
@@ -186,28 +184,26 @@ final class Interviewer {
                 .filter(grade -> grade.written().isPresent())
                 .findFirst()
                 .map(grade -> doubt(grade, work))
-                .orElse(
-                        work.others().stream()
-                                .map(grade -> "“" + grade.estimate().label() + "”")
-                                .collect(Collectors.joining(" or ", "I also need ", ".")));
+                .orElse(work.others().stream()
+                        .map(grade -> "“" + grade.estimate().label() + "”")
+                        .collect(Collectors.joining(" or ", "I also need ", ".")));
     }
 
     /// They ask the same about every guess, whether it's close or not.
     private static String doubt(Grade grade, Groundwork work) {
         if (grade.written().isEmpty()) {
-            return "I don't have your number for “%s” yet.".formatted(grade.estimate().label());
+            return "I don't have your number for “%s” yet."
+                    .formatted(grade.estimate().label());
         }
         Quantity written = grade.written().get();
         if (!written.isLike(grade.right())) {
-            return "%s has the wrong unit for “%s.”".formatted(written, grade.estimate().label());
+            return "%s has the wrong unit for “%s.”"
+                    .formatted(written, grade.estimate().label());
         }
         return work.isGuess(grade)
-                ? "How did you get %s? Write out the calculation, starting from my numbers."
-                        .formatted(written)
+                ? "How did you get %s? Write out the calculation, starting from my numbers.".formatted(written)
                 : "%s looks far too %s to me. Take another look."
-                        .formatted(
-                                written,
-                                written.standard() < grade.right().standard() ? "low" : "high");
+                        .formatted(written, written.standard() < grade.right().standard() ? "low" : "high");
     }
 
     /// Points out why a design wouldn't count, before anything breaks.
@@ -215,20 +211,17 @@ final class Interviewer {
     /// @return whether the candidate has to go back to the drawing
     boolean objects(DiveRun peak, double budget, Instant at) {
         Outcome outcome = peak.outcome();
-        String objection =
-                !peak.unmet().isEmpty()
-                        ? "Something is missing. " + peak.unmet()
-                        : outcome.capacity() < outcome.load()
-                                ? scale.fill(TOO_SMALL, Measured.words(outcome))
-                                : outcome.drowns()
-                                        ? "Nothing has broken yet, and %s of requests already fail. What would you change?"
-                                                .formatted(Measured.share(outcome.errors()))
-                                        : outcome.cost() > 2 * budget
-                                                ? "That costs %s a month, and we have %s. What can you do without?"
-                                                        .formatted(
-                                                                Measured.dollars(outcome.cost()),
-                                                                Measured.dollars(budget))
-                                                : "";
+        String objection = !peak.unmet().isEmpty()
+                ? "Something is missing. " + peak.unmet()
+                : outcome.capacity() < outcome.load()
+                        ? scale.fill(TOO_SMALL, Measured.words(outcome))
+                        : outcome.drowns()
+                                ? "Nothing has broken yet, and %s of requests already fail. What would you change?"
+                                        .formatted(Measured.share(outcome.errors()))
+                                : outcome.cost() > 2 * budget
+                                        ? "That costs %s a month, and we have %s. What can you do without?"
+                                                .formatted(Measured.dollars(outcome.cost()), Measured.dollars(budget))
+                                        : "";
         boolean isNew = !objection.isEmpty() && objections.add(objection);
         if (isNew) {
             say(objection, at);
@@ -237,18 +230,12 @@ final class Interviewer {
     }
 
     void comment(DeepDive dive, DiveRun run, boolean failed) {
-        String text =
-                dive.isGrowth()
-                        ? "{bottleneck} maxes out first, at {capacity} requests a second."
-                        : !run.unmet().isEmpty()
-                                ? "That run doesn't count, because something is missing. "
-                                        + run.unmet()
-                                : failed
-                                        ? dive.missed()
-                                                .orElse("It didn't hold. What would you change?")
-                                        : "It held.";
-        String result =
-                Measured.sentence(Measured.clause(run.outcome(), interview.objectives(), scale));
+        String text = dive.isGrowth()
+                ? "{bottleneck} maxes out first, at {capacity} requests a second."
+                : !run.unmet().isEmpty()
+                        ? "That run doesn't count, because something is missing. " + run.unmet()
+                        : failed ? dive.missed().orElse("It didn't hold. What would you change?") : "It held.";
+        String result = Measured.sentence(Measured.clause(run.outcome(), interview.objectives(), scale));
         say(scale.fill(text.replace("{result}", result), Measured.words(run.outcome())), run.at());
     }
 }

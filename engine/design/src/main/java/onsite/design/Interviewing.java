@@ -69,8 +69,7 @@ public final class Interviewing {
 
     /// @param acts not empty; the first begins the interview
     /// @param outcomes reads the field `outcome`
-    public Interviewing(
-            DesignInterview interview, List<Act> acts, Function<String, Outcome> outcomes) {
+    public Interviewing(DesignInterview interview, List<Act> acts, Function<String, Outcome> outcomes) {
         this.interview = interview;
         this.outcomes = outcomes;
         first = acts.getFirst();
@@ -78,21 +77,18 @@ public final class Interviewing {
         scale = interview.scale(level).with(ScaleDraw.read(first.words("numbers")));
         interviewer = new Interviewer(interview, level, scale);
         spoken = new Spoken(interview);
-        walkthrough =
-                new Walkthrough(
-                        interview.walkthrough().stream()
-                                .filter(it -> first.words("walkthrough").contains(it.id()))
-                                .toList(),
-                        first.get("seed").hashCode());
+        walkthrough = new Walkthrough(
+                interview.walkthrough().stream()
+                        .filter(it -> first.words("walkthrough").contains(it.id()))
+                        .toList(),
+                first.get("seed").hashCode());
         latest = first.at();
         drawing = first.get("drawing");
         if (isRepair()) {
             step = Step.DESIGN;
             current = interview.dive(first.get("dive"));
             interviewer.say(
-                    current.map(dive -> fitted(dive).ask() + " ").orElse("")
-                            + "Fix your design first.",
-                    latest);
+                    current.map(dive -> fitted(dive).ask() + " ").orElse("") + "Fix your design first.", latest);
         } else {
             interviewer.say(interview.opening(), latest);
         }
@@ -115,45 +111,39 @@ public final class Interviewing {
             }
             case GO -> Identified.of(Step.class, act.get("step")).ifPresent(this::go);
             case CHOOSE ->
-                    walkthrough
-                            .hear(act)
-                            .ifPresent(answer -> {
-                                interviewer.hearChoice(answer, latest);
-                                next();
-                            });
+                walkthrough.hear(act).ifPresent(answer -> {
+                    interviewer.hearChoice(answer, latest);
+                    next();
+                });
             case RUN -> ran(act);
             case NEXT -> {
                 current.ifPresent(dive -> passed.add(dive.id()));
                 next();
             }
             case MEASURE ->
-                    act.fields().keySet().stream()
-                            .filter(key -> !key.equals(Act.KIND))
-                            .forEach(key -> measured.put(key, outcomes.apply(act.get(key))));
+                act.fields().keySet().stream()
+                        .filter(key -> !key.equals(Act.KIND))
+                        .forEach(key -> measured.put(key, outcomes.apply(act.get(key))));
         }
     }
 
     private void talk(Act act) {
         String text = act.get("text");
         boolean isStatement = act.words("facts").isEmpty() && !text.contains("?");
-        Optional<DeepDive> open =
-                current.filter(dive -> step == Step.DEEP_DIVE && dive.event().isEmpty())
-                        .filter(dive -> !isAnswered(dive));
-        boolean wrapsUp =
-                step == Step.WRAP_UP
-                        || step == Step.DEEP_DIVE
-                                && current.isEmpty()
-                                && walkthrough.open().isEmpty();
+        Optional<DeepDive> open = current.filter(
+                        dive -> step == Step.DEEP_DIVE && dive.event().isEmpty())
+                .filter(dive -> !isAnswered(dive));
+        boolean wrapsUp = step == Step.WRAP_UP
+                || step == Step.DEEP_DIVE
+                        && current.isEmpty()
+                        && walkthrough.open().isEmpty();
         if (isStatement && (wrapsUp || open.isPresent())) {
             String question = open.map(dive -> "dive " + dive.id()).orElse("trade-offs");
-            Spoken.Heard heard =
-                    spoken.hear(
-                            question, open.map(DeepDive::ask).orElse(Interviewer.WRAP_UP), text);
+            Spoken.Heard heard = spoken.hear(question, open.map(DeepDive::ask).orElse(Interviewer.WRAP_UP), text);
             if (heard != Spoken.Heard.GIBBERISH) {
                 written.merge(question, text, (old, more) -> old + "\n" + more);
             }
-            String strong =
-                    open.map(DeepDive::strong).orElse(String.join(" ", interview.tradeOffs()));
+            String strong = open.map(DeepDive::strong).orElse(String.join(" ", interview.tradeOffs()));
             interviewer.hearAnswer(act, heard, strong);
         } else if (spoken.isQuestion(text)) {
             asked.addAll(act.words("facts"));
@@ -190,7 +180,8 @@ public final class Interviewing {
         }
         if (to == Step.DEEP_DIVE
                 && step == Step.DESIGN
-                && atPeak.filter(run -> interviewer.objects(run, budget(), latest)).isPresent()) {
+                && atPeak.filter(run -> interviewer.objects(run, budget(), latest))
+                        .isPresent()) {
             return;
         }
         step = to;
@@ -213,21 +204,15 @@ public final class Interviewing {
             interviewer.say(open.get().ask(), latest);
             return;
         }
-        current =
-                interview.deepDives(level).stream()
-                        .filter(dive -> runs.first(dive).isEmpty() && !passed.contains(dive.id()))
-                        .filter(dive -> !isAnswered(dive))
-                        .filter(dive ->
-                                dive.after()
-                                        .map(it ->
-                                                interview
-                                                        .dive(it.failed())
-                                                        .filter(this::failed)
-                                                        .isPresent())
-                                        .orElse(true))
-                        .findFirst();
-        interviewer.say(
-                current.map(this::fitted).map(DeepDive::ask).orElse(Interviewer.WRAP_UP), latest);
+        current = interview.deepDives(level).stream()
+                .filter(dive -> runs.first(dive).isEmpty() && !passed.contains(dive.id()))
+                .filter(dive -> !isAnswered(dive))
+                .filter(dive -> dive.after()
+                        .map(it ->
+                                interview.dive(it.failed()).filter(this::failed).isPresent())
+                        .orElse(true))
+                .findFirst();
+        interviewer.say(current.map(this::fitted).map(DeepDive::ask).orElse(Interviewer.WRAP_UP), latest);
     }
 
     private void ran(Act act) {
@@ -321,8 +306,9 @@ public final class Interviewing {
     /// Runs the design as it is now through everything that counts, for [Act.Kind#MEASURE]. This
     /// takes seconds. Empty if it can't run.
     public Map<String, Outcome> measure() {
-        List<DeepDive> faults =
-                interview.faults().stream().filter(dive -> isRepair() || runs.tried(dive)).toList();
+        List<DeepDive> faults = interview.faults().stream()
+                .filter(dive -> isRepair() || runs.tried(dive))
+                .toList();
         return drawn((_, _) -> {})
                 .map(it -> new Trial(interview, scale, it).measure(faults))
                 .orElse(Map.of());
@@ -343,11 +329,7 @@ public final class Interviewing {
 
     /// Dollars per month.
     public double budget() {
-        return interview
-                .objectives()
-                .cost()
-                .map(it -> it.limit(scale))
-                .orElse(Double.POSITIVE_INFINITY);
+        return interview.objectives().cost().map(it -> it.limit(scale)).orElse(Double.POSITIVE_INFINITY);
     }
 
     public DesignInterview interview() {
@@ -373,11 +355,10 @@ public final class Interviewing {
     /// The facts that the candidate asked for, or was told anyway.
     public List<Fact> confirmed() {
         return interview.facts(level).stream()
-                .filter(fact ->
-                        isRepair()
-                                || asked.contains(fact.id())
-                                || interviewer.told(fact)
-                                || fact.essential() && step != Step.CLARIFY)
+                .filter(fact -> isRepair()
+                        || asked.contains(fact.id())
+                        || interviewer.told(fact)
+                        || fact.essential() && step != Step.CLARIFY)
                 .toList();
     }
 

@@ -56,8 +56,7 @@ public record Marks(
     /// @param measured what happened, with its numbers
     /// @param advice what to do next time
     /// @param dive the deep dive that the design has to survive; empty if it's about something else
-    public record Flaw(
-            String headline, String measured, String advice, Instant at, Optional<DeepDive> dive) {
+    public record Flaw(String headline, String measured, String advice, Instant at, Optional<DeepDive> dive) {
         Flaw(String headline, String measured, String advice, Instant at) {
             this(headline, measured, advice, at, Optional.empty());
         }
@@ -79,6 +78,9 @@ public record Marks(
 
     /// 0 for a row that doesn't count.
     public int points(Topic topic) {
-        return rows.stream().filter(row -> row.topic() == topic).mapToInt(Row::points).sum();
+        return rows.stream()
+                .filter(row -> row.topic() == topic)
+                .mapToInt(Row::points)
+                .sum();
     }
 }

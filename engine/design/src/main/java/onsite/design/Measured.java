@@ -72,8 +72,7 @@ public final class Measured {
         if (!outcome.meets(goals, Goal.Measure.ERRORS, scale)) {
             return share(outcome.errors()).toLowerCase(Locale.ROOT) + " of requests failed";
         }
-        if (outcome.meets(goals, Goal.Measure.LATENCY, scale)
-                && !outcome.meets(goals, Goal.Measure.FRESHNESS, scale)) {
+        if (outcome.meets(goals, Goal.Measure.LATENCY, scale) && !outcome.meets(goals, Goal.Measure.FRESHNESS, scale)) {
             return Double.isInfinite(outcome.freshness())
                     ? "background work was lost or piled up"
                     : "background work took " + time(outcome.freshness());

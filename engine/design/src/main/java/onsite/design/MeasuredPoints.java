@@ -63,18 +63,14 @@ final class MeasuredPoints {
 
     Row peak() {
         int points = (keepsUp() ? 1 : 0) + (isFast() ? 1 : 0);
-        String measured =
-                "At %s requests a second, %s.".formatted(Measured.count(peak.load()), clause(peak));
+        String measured = "At %s requests a second, %s.".formatted(Measured.count(peak.load()), clause(peak));
         Optional<Need> unmet = drawing.unmet(Need.PEAK);
-        Flaw flaw =
-                unmet.map(need -> missing(need, Optional.empty()))
-                        .orElse(
-                                new Flaw(
-                                        "It fell behind at the busiest hour.",
-                                        measured,
-                                        "The busiest part was %s."
-                                                .formatted(Measured.label(peak.bottleneck())),
-                                        over.latest()));
+        Flaw flaw = unmet.map(need -> missing(need, Optional.empty()))
+                .orElse(new Flaw(
+                        "It fell behind at the busiest hour.",
+                        measured,
+                        "The busiest part was %s.".formatted(Measured.label(peak.bottleneck())),
+                        over.latest()));
         return row(
                 Topic.PEAK,
                 points,
@@ -84,8 +80,7 @@ final class MeasuredPoints {
     }
 
     private Flaw missing(Need need, Optional<DeepDive> dive) {
-        return new Flaw(
-                need.missing().orElse("A part is missing."), need.hint(), "", over.latest(), dive);
+        return new Flaw(need.missing().orElse("A part is missing."), need.hint(), "", over.latest(), dive);
     }
 
     Row faults() {
@@ -120,47 +115,38 @@ final class MeasuredPoints {
         }
         return drawing.unmet(dive.id())
                 .map(need -> missing(need, Optional.of(dive)))
-                .orElse(
-                        new Flaw(
-                                headline(dive, outcome),
-                                "When %s, %s."
-                                        .formatted(
-                                                dive.happened(),
-                                                Measured.clause(
-                                                        dive,
-                                                        outcome,
-                                                        interview.objectives(),
-                                                        over.scale())),
-                                dive.strong(),
-                                over.runs().first(dive).map(DiveRun::at).orElse(over.latest()),
-                                Optional.of(dive)));
+                .orElse(new Flaw(
+                        headline(dive, outcome),
+                        "When %s, %s."
+                                .formatted(
+                                        dive.happened(),
+                                        Measured.clause(dive, outcome, interview.objectives(), over.scale())),
+                        dive.strong(),
+                        over.runs().first(dive).map(DiveRun::at).orElse(over.latest()),
+                        Optional.of(dive)));
     }
 
     /// A deep dive's own headline is about an outage, which a slow answer isn't.
     private String headline(DeepDive dive, Outcome outcome) {
-        boolean isOnlySlow =
-                outcome.meets(interview.objectives(), Measure.ERRORS, over.scale())
-                        && outcome.meets(interview.objectives(), Measure.FRESHNESS, over.scale());
+        boolean isOnlySlow = outcome.meets(interview.objectives(), Measure.ERRORS, over.scale())
+                && outcome.meets(interview.objectives(), Measure.FRESHNESS, over.scale());
         return isOnlySlow
                 ? "It was too slow when " + dive.happened() + "."
                 : dive.headline().orElse("It failed when " + dive.happened() + ".");
     }
 
     Row machines() {
-        Optional<Flaw> flaw =
-                over.measured().entrySet().stream()
-                        .filter(each -> each.getKey().startsWith(Trial.MACHINE))
-                        .findFirst()
-                        .map(each -> {
-                            String part =
-                                    Measured.label(each.getKey().substring(Trial.MACHINE.length()));
-                            return new Flaw(
-                                    "It can't survive losing a machine.",
-                                    "When %s lost a machine, %s."
-                                            .formatted(part, clause(each.getValue())),
-                                    "Give %s one more machine.".formatted(part),
-                                    over.latest());
-                        });
+        Optional<Flaw> flaw = over.measured().entrySet().stream()
+                .filter(each -> each.getKey().startsWith(Trial.MACHINE))
+                .findFirst()
+                .map(each -> {
+                    String part = Measured.label(each.getKey().substring(Trial.MACHINE.length()));
+                    return new Flaw(
+                            "It can't survive losing a machine.",
+                            "When %s lost a machine, %s.".formatted(part, clause(each.getValue())),
+                            "Give %s one more machine.".formatted(part),
+                            over.latest());
+                });
         return new Row(
                 Topic.MACHINES,
                 flaw.isPresent() ? 0 : 2,
@@ -173,31 +159,20 @@ final class MeasuredPoints {
         double ours = Reference.of(interview, over.scale()).drawing().cost();
         boolean affordable = drawing.cost() <= over.budget();
         int points = (affordable ? 1 : 0) + (drawing.cost() <= FRUGAL * ours ? 1 : 0);
-        String measured =
-                "It costs %s a month. You have %s, and our own design costs %s."
-                        .formatted(
-                                Measured.dollars(drawing.cost()),
-                                Measured.dollars(over.budget()),
-                                Measured.dollars(ours));
+        String measured = "It costs %s a month. You have %s, and our own design costs %s."
+                .formatted(Measured.dollars(drawing.cost()), Measured.dollars(over.budget()), Measured.dollars(ours));
         List<String> idle = drawing.idle().stream().map(Measured::label).toList();
         if (!idle.isEmpty()) {
-            String useless =
-                    measured + " No request makes use of %s.".formatted(String.join(" or ", idle));
-            Flaw flaw =
-                    new Flaw(
-                            "You drew a part that does nothing.",
-                            useless,
-                            "Connect each part to what it needs, or remove it.",
-                            over.latest());
+            String useless = measured + " No request makes use of %s.".formatted(String.join(" or ", idle));
+            Flaw flaw = new Flaw(
+                    "You drew a part that does nothing.",
+                    useless,
+                    "Connect each part to what it needs, or remove it.",
+                    over.latest());
             return row(Topic.COST, Math.max(0, points - 1), 2, useless, flaw);
         }
         String headline = affordable ? "It costs more than it has to." : "It's over budget.";
-        return row(
-                Topic.COST,
-                points,
-                2,
-                measured,
-                new Flaw(headline, measured, DIVIDE, over.latest()));
+        return row(Topic.COST, points, 2, measured, new Flaw(headline, measured, DIVIDE, over.latest()));
     }
 
     /// A question counts if it came before the drawing, and the final design meets the answer.
@@ -211,11 +186,9 @@ final class MeasuredPoints {
         int asked = 0;
         int points = 0;
         for (var requirement : met.entrySet()) {
-            List<Fact> facts =
-                    interview.facts(over.level()).stream()
-                            .filter(fact ->
-                                    fact.requirement().equals(Optional.of(requirement.getKey())))
-                            .toList();
+            List<Fact> facts = interview.facts(over.level()).stream()
+                    .filter(fact -> fact.requirement().equals(Optional.of(requirement.getKey())))
+                    .toList();
             if (facts.stream().anyMatch(fact -> over.askedBeforeDrawing().contains(fact.id()))) {
                 asked++;
                 points += requirement.getValue() ? 1 : 0;
@@ -223,44 +196,32 @@ final class MeasuredPoints {
                 unasked.put(requirement.getKey(), "“" + facts.getFirst().asks().getFirst() + "”");
             }
         }
-        String left =
-                unasked.values().stream()
-                        .limit(2)
-                        .collect(Collectors.joining(" or ", "You didn't ask ", ""));
-        String measured =
-                (asked == 0
-                                ? ""
-                                : "You asked about %d of %d requirements before you drew"
-                                                .formatted(asked, met.size())
-                                        + (points < asked
-                                                ? ", and your design meets %d of these. "
-                                                        .formatted(points)
-                                                : ". "))
-                        + (unasked.isEmpty() ? "" : left);
-        Flaw flaw =
-                new Flaw(
-                        asked < QUESTIONS
-                                ? "You drew before asking enough questions."
-                                : "It misses requirements you asked about.",
-                        measured.strip(),
-                        asked < QUESTIONS
-                                ? askAbout(unasked.keySet())
-                                : "Check your design against each answer before you call it done.",
-                        over.drawingBegan());
+        String left = unasked.values().stream().limit(2).collect(Collectors.joining(" or ", "You didn't ask ", ""));
+        String measured = (asked == 0
+                        ? ""
+                        : "You asked about %d of %d requirements before you drew".formatted(asked, met.size())
+                                + (points < asked ? ", and your design meets %d of these. ".formatted(points) : ". "))
+                + (unasked.isEmpty() ? "" : left);
+        Flaw flaw = new Flaw(
+                asked < QUESTIONS
+                        ? "You drew before asking enough questions."
+                        : "It misses requirements you asked about.",
+                measured.strip(),
+                asked < QUESTIONS
+                        ? askAbout(unasked.keySet())
+                        : "Check your design against each answer before you call it done.",
+                over.drawingBegan());
         return row(Topic.QUESTIONS, Math.min(QUESTIONS, points), QUESTIONS, measured.strip(), flaw);
     }
 
     private static String askAbout(Set<String> requirements) {
-        Map<String, String> topics =
-                Map.of(Fact.PEAK, "peak traffic", Fact.SPEED, "latency", Fact.COST, "the budget");
-        List<String> left =
-                requirements.stream()
-                        .map(each -> topics.getOrDefault(each, "failure cases"))
-                        .distinct()
-                        .toList();
+        Map<String, String> topics = Map.of(Fact.PEAK, "peak traffic", Fact.SPEED, "latency", Fact.COST, "the budget");
+        List<String> left = requirements.stream()
+                .map(each -> topics.getOrDefault(each, "failure cases"))
+                .distinct()
+                .toList();
         return "Before you draw, ask about "
-                + String.join(", ", left)
-                        .replaceFirst("(.*), ", left.size() > 2 ? "$1, and " : "$1 and ")
+                + String.join(", ", left).replaceFirst("(.*), ", left.size() > 2 ? "$1, and " : "$1 and ")
                 + ".";
     }
 

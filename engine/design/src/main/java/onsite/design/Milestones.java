@@ -34,12 +34,9 @@ final class Milestones {
         this.interview = interview;
         names = scale.names();
         for (Estimate estimate : interview.estimates()) {
-            String formula =
-                    FACTOR.matcher(estimate.formula())
-                            .replaceAll(it ->
-                                    formulas.containsKey(it.group())
-                                            ? "(" + formulas.get(it.group()) + ")"
-                                            : it.group());
+            String formula = FACTOR.matcher(estimate.formula())
+                    .replaceAll(
+                            it -> formulas.containsKey(it.group()) ? "(" + formulas.get(it.group()) + ")" : it.group());
             formulas.put(estimate.id(), formula);
         }
     }
@@ -73,7 +70,8 @@ final class Milestones {
         for (String factor : factors.subList(1, factors.size())) {
             any = any.stream().flatMap(it -> variants(it, factor)).toList();
         }
-        List<String> nearly = new ArrayList<>(variants(formula, factors.getLast()).toList());
+        List<String> nearly =
+                new ArrayList<>(variants(formula, factors.getLast()).toList());
         List.copyOf(nearly).forEach(it -> nearly.add(with(it, "86400", "100000")));
         nearly.add(factors.getFirst());
         return Stream.concat(
@@ -89,8 +87,7 @@ final class Milestones {
 
     private static String with(String formula, String factor, String instead) {
         return FACTOR.matcher(formula)
-                .replaceAll(it ->
-                        Matcher.quoteReplacement(it.group().equals(factor) ? instead : it.group()));
+                .replaceAll(it -> Matcher.quoteReplacement(it.group().equals(factor) ? instead : it.group()));
     }
 
     private static Stream<String> factors(String formula) {

@@ -65,8 +65,7 @@ public record Need(
         return Stream.of(Kind.values())
                 .filter(kind -> kind.word().equals(word))
                 .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "write a kind of component, such as database, instead of " + word));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "write a kind of component, such as database, instead of " + word));
     }
 }

@@ -29,10 +29,9 @@ final class PredictionPoints {
     Row row() {
         List<DeepDive> dives = new ArrayList<>(interview.faults());
         interview.deepDives().stream().filter(DeepDive::isGrowth).findFirst().ifPresent(dives::add);
-        List<Flaw> surprises =
-                dives.stream()
-                        .flatMap(dive -> surprise(over.runs().firstAsked(dive)).stream())
-                        .toList();
+        List<Flaw> surprises = dives.stream()
+                .flatMap(dive -> surprise(over.runs().firstAsked(dive)).stream())
+                .toList();
         return new Row(
                 Topic.PREDICTIONS,
                 dives.size() - surprises.size(),
@@ -51,55 +50,42 @@ final class PredictionPoints {
             return Optional.of(unpredicted(over.fitted(dive), advice));
         }
         DiveRun run = first.get();
-        List<DeepDive.Prediction> wrong =
-                dive.predict().stream()
-                        .filter(each -> !Predictions.isClose(each, dive, run, over))
-                        .toList();
+        List<DeepDive.Prediction> wrong = dive.predict().stream()
+                .filter(each -> !Predictions.isClose(each, dive, run, over))
+                .toList();
         if (wrong.isEmpty()) {
             return Optional.empty();
         }
         Map<String, String> words = Measured.words(run.outcome());
         DeepDive.Prediction one = wrong.getFirst();
         boolean isPartial =
-                one.measure() == DeepDive.Measure.LATENCY
-                        && run.outcome().errors() > Predictions.FAILING;
-        String measured =
-                dive.isGrowth()
-                        ? over.scale()
-                                .fill(
-                                        "As traffic grows, {bottleneck} maxes out first, at {capacity} requests a second.",
-                                        words)
-                        : Predictions.typed(one, run).isBlank()
-                                ? "You didn't predict what happened when " + dive.happened() + "."
-                                : "When %s, you expected %s %s. It was %s%s."
-                                        .formatted(
-                                                dive.happened(),
-                                                one.measure().noun(),
-                                                Predictions.typed(one, run),
-                                                words.getOrDefault(one.measure().id(), ""),
-                                                isPartial
-                                                        ? " for the requests that succeeded"
-                                                        : "");
-        String next =
-                dive.isGrowth()
-                        ? drawing.limit(run.outcome()).orElse(dive.strong())
-                        : one.measure() == DeepDive.Measure.LATENCY ? LATENCY : advice;
+                one.measure() == DeepDive.Measure.LATENCY && run.outcome().errors() > Predictions.FAILING;
+        String measured = dive.isGrowth()
+                ? over.scale()
+                        .fill("As traffic grows, {bottleneck} maxes out first, at {capacity} requests a second.", words)
+                : Predictions.typed(one, run).isBlank()
+                        ? "You didn't predict what happened when " + dive.happened() + "."
+                        : "When %s, you expected %s %s. It was %s%s."
+                                .formatted(
+                                        dive.happened(),
+                                        one.measure().noun(),
+                                        Predictions.typed(one, run),
+                                        words.getOrDefault(one.measure().id(), ""),
+                                        isPartial ? " for the requests that succeeded" : "");
+        String next = dive.isGrowth()
+                ? drawing.limit(run.outcome()).orElse(dive.strong())
+                : one.measure() == DeepDive.Measure.LATENCY ? LATENCY : advice;
         return Optional.of(new Flaw("A run surprised you.", measured, next, run.at()));
     }
 
     private Flaw unpredicted(DeepDive dive, String advice) {
-        String what =
-                dive.isGrowth() ? "what maxes out first" : "what happened when " + dive.happened();
+        String what = dive.isGrowth() ? "what maxes out first" : "what happened when " + dive.happened();
         return over.runs().tried(dive)
                 ? new Flaw(
                         "A part was missing.",
                         "A part was missing, so we couldn't test " + what + ".",
                         "Add the part, then predict the run again.",
                         over.latest())
-                : new Flaw(
-                        "You skipped a prediction.",
-                        "You didn't predict " + what + ".",
-                        advice,
-                        over.latest());
+                : new Flaw("You skipped a prediction.", "You didn't predict " + what + ".", advice, over.latest());
     }
 }

@@ -16,34 +16,33 @@ public final class Predictions {
     private Predictions() {}
 
     /// Whether the prediction is as close as it has to be.
-    public static boolean isClose(
-            Prediction prediction, DeepDive dive, DiveRun run, Interviewing now) {
-        String typed = run.predicted().getOrDefault(prediction.measure().id(), "").strip();
+    public static boolean isClose(Prediction prediction, DeepDive dive, DiveRun run, Interviewing now) {
+        String typed =
+                run.predicted().getOrDefault(prediction.measure().id(), "").strip();
         Outcome outcome = run.outcome();
         double predicted = number(typed, prediction.measure());
-        double within =
-                number(prediction.within().orElse("2").replaceAll("[^0-9.]", ""), Measure.ERRORS);
+        double within = number(prediction.within().orElse("2").replaceAll("[^0-9.]", ""), Measure.ERRORS);
         Goals goals = now.interview().objectives();
         return switch (prediction.measure()) {
             case BOTTLENECK ->
-                    typed.equals(outcome.bottleneck())
-                            || outcome.busy().getOrDefault(typed, -1.0)
-                                    >= TIE * outcome.busy().getOrDefault(outcome.bottleneck(), 1.0);
+                typed.equals(outcome.bottleneck())
+                        || outcome.busy().getOrDefault(typed, -1.0)
+                                >= TIE * outcome.busy().getOrDefault(outcome.bottleneck(), 1.0);
             case ERRORS -> Math.abs(predicted - 100 * outcome.errors()) <= within;
             case LATENCY ->
-                    isWithin(predicted, 1_000 * outcome.latency(), within)
-                            || (dive.predicts(Measure.ERRORS)
-                                    ? outcome.errors() > 1 - FAILING
-                                    : outcome.errors() > FAILING && predicted >= 500)
-                            || Double.isInfinite(outcome.latency()) && predicted >= 500;
+                isWithin(predicted, 1_000 * outcome.latency(), within)
+                        || (dive.predicts(Measure.ERRORS)
+                                ? outcome.errors() > 1 - FAILING
+                                : outcome.errors() > FAILING && predicted >= 500)
+                        || Double.isInfinite(outcome.latency()) && predicted >= 500;
             // Nobody notices the difference between two times that are both far below the
             // objective.
             case FRESHNESS ->
-                    isWithin(predicted, outcome.freshness(), within)
-                            || Math.max(predicted, outcome.freshness())
-                                    <= goals.freshness()
-                                            .map(it -> it.limit(now.scale()) / 2)
-                                            .orElse(0.0);
+                isWithin(predicted, outcome.freshness(), within)
+                        || Math.max(predicted, outcome.freshness())
+                                <= goals.freshness()
+                                        .map(it -> it.limit(now.scale()) / 2)
+                                        .orElse(0.0);
             case CAPACITY -> isWithin(predicted, outcome.capacity(), within);
             case LOAD -> isWithin(predicted, outcome.load(), within);
             case WORDS -> false;
@@ -68,9 +67,7 @@ public final class Predictions {
     private static double number(String typed, Measure measure) {
         try {
             Quantity number = Calculator.calculate(typed.replace("%", ""), Map.of());
-            return number.isNumber()
-                    ? number.value()
-                    : number.standard() * (measure == Measure.LATENCY ? 1_000 : 1);
+            return number.isNumber() ? number.value() : number.standard() * (measure == Measure.LATENCY ? 1_000 : 1);
         } catch (IllegalArgumentException _) {
             return Double.NaN;
         }

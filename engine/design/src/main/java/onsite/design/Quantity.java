@@ -94,9 +94,7 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
 
     /// Cancels years against days.
     Quantity reduced() {
-        return timePower() != 0 || times.isEmpty()
-                ? this
-                : new Quantity(standard(), bytes, Map.of());
+        return timePower() != 0 || times.isEmpty() ? this : new Quantity(standard(), bytes, Map.of());
     }
 
     /// @throws IllegalArgumentException if one is, say, a rate and the other a size
@@ -108,9 +106,8 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
             return new Quantity(value + sign * other.value, 0, rate);
         }
         if (bytes != other.bytes || timePower() != other.timePower()) {
-            throw new IllegalArgumentException(
-                    "You can't %s %s and %s. Write both with the same unit."
-                            .formatted(sign > 0 ? "add" : "subtract", this, other));
+            throw new IllegalArgumentException("You can't %s %s and %s. Write both with the same unit."
+                    .formatted(sign > 0 ? "add" : "subtract", this, other));
         }
         return new Quantity(value + sign * other.standard() / factor(), bytes, times);
     }
@@ -149,16 +146,14 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
     /// As people say it: `7,083/s`, `4M/day`, `7.3 TB`.
     @Override
     public String toString() {
-        String per =
-                times.entrySet().stream()
-                        .filter(each -> each.getValue() < 0)
-                        .map(each -> "/" + each.getKey().symbol)
-                        .collect(Collectors.joining());
-        String of =
-                times.entrySet().stream()
-                        .filter(each -> each.getValue() > 0)
-                        .map(each -> " " + each.getKey().symbol + plural(each.getKey()))
-                        .collect(Collectors.joining());
+        String per = times.entrySet().stream()
+                .filter(each -> each.getValue() < 0)
+                .map(each -> "/" + each.getKey().symbol)
+                .collect(Collectors.joining());
+        String of = times.entrySet().stream()
+                .filter(each -> each.getValue() > 0)
+                .map(each -> " " + each.getKey().symbol + plural(each.getKey()))
+                .collect(Collectors.joining());
         return (bytes == 1 ? size(value) : count(value)) + of + per;
     }
 
@@ -191,10 +186,7 @@ public record Quantity(double value, int bytes, Map<Time, Integer> times) {
     /// Three significant digits below 100, all digits before the point from there on.
     private static String digits(double number) {
         double size = Math.abs(number);
-        int decimals =
-                size == 0 || size >= 100
-                        ? 0
-                        : Math.clamp(2 - (long) Math.floor(Math.log10(size)), 0, 9);
+        int decimals = size == 0 || size >= 100 ? 0 : Math.clamp(2 - (long) Math.floor(Math.log10(size)), 0, 9);
         String text = String.format(Locale.ROOT, "%,." + decimals + "f", number);
         return text.contains(".") ? text.replaceAll("\\.?0+$", "") : text;
     }

@@ -53,8 +53,7 @@ final class Reach {
     int machines() {
         return design.components().values().stream()
                 .filter(each -> path.getLast().contains(Drawing.kind(each)))
-                .filter(each ->
-                        shares.keySet().stream().anyMatch(at -> at.component.equals(each.name())))
+                .filter(each -> shares.keySet().stream().anyMatch(at -> at.component.equals(each.name())))
                 .mapToInt(Component::machines)
                 .sum();
     }
@@ -75,20 +74,14 @@ final class Reach {
             return in;
         }
         Component component = in.component(at.component());
-        List<Call> useful = component.allCalls().filter(call -> share(here, call) > 0).toList();
-        boolean mayFail =
-                here.queued()
-                        || need.timing() == Timing.OPTIONAL
-                        || useful.stream()
-                                .anyMatch(call ->
-                                        share(here, call) >= NEARLY_ALL && isHonest(here, call));
-        Architecture changed =
-                in.with(
-                        component.withCalls(call ->
-                                useful.contains(call)
-                                        ? (mayFail ? call : honest(here, call))
-                                                .withWrite(through || call.write())
-                                        : call));
+        List<Call> useful =
+                component.allCalls().filter(call -> share(here, call) > 0).toList();
+        boolean mayFail = here.queued()
+                || need.timing() == Timing.OPTIONAL
+                || useful.stream().anyMatch(call -> share(here, call) >= NEARLY_ALL && isHonest(here, call));
+        Architecture changed = in.with(component.withCalls(call -> useful.contains(call)
+                ? (mayFail ? call : honest(here, call)).withWrite(through || call.write())
+                : call));
         for (Call call : useful) {
             changed = enforce(changed, next(here, call.to()), through, seen);
         }
@@ -100,11 +93,9 @@ final class Reach {
     }
 
     private Call honest(Place here, Call call) {
-        Optional<String> fallback =
-                call.patience()
-                        .fallback()
-                        .filter(to ->
-                                share(new Place(to, path.size() - 1, here.queued())) >= NEARLY_ALL);
+        Optional<String> fallback = call.patience()
+                .fallback()
+                .filter(to -> share(new Place(to, path.size() - 1, here.queued())) >= NEARLY_ALL);
         return call.with(call.patience().failing(fallback, true));
     }
 
@@ -114,16 +105,12 @@ final class Reach {
 
     private Place entered(Place at) {
         Kind kind = Drawing.kind(design.component(at.component()));
-        return new Place(
-                at.component(),
-                at.passed() + (path.get(at.passed()).contains(kind) ? 1 : 0),
-                at.queued());
+        return new Place(at.component(), at.passed() + (path.get(at.passed()).contains(kind) ? 1 : 0), at.queued());
     }
 
     private Place next(Place here, String to) {
         boolean isQueue = Drawing.kind(design.component(to)) == Kind.QUEUE;
-        return new Place(
-                to, here.passed(), here.queued() || isQueue && need.timing() == Timing.STORED);
+        return new Place(to, here.passed(), here.queued() || isQueue && need.timing() == Timing.STORED);
     }
 
     /// Of the requests that arrive here, the share that gets to the end of the path.
@@ -136,37 +123,27 @@ final class Reach {
         double share = 1;
         if (here.passed() < path.size()) {
             Component component = design.component(at.component());
-            double hits =
-                    hitsEnd && component.cache().orElse(null) instanceof Cache.Hits cache
-                            ? cache.share()
-                            : 0;
-            share =
-                    any(
-                            Stream.of(
-                                    share(here, component.calls()),
-                                    (1 - hits) * share(here, component.misses())));
+            double hits = hitsEnd && component.cache().orElse(null) instanceof Cache.Hits cache ? cache.share() : 0;
+            share = any(Stream.of(share(here, component.calls()), (1 - hits) * share(here, component.misses())));
         }
         shares.put(at, share);
         return share;
     }
 
     private double share(Place here, List<Step> steps) {
-        return any(
-                steps.stream()
-                        .map(step ->
-                                step.calls().stream()
-                                        .mapToDouble(call -> share(here, call))
-                                        .sum()));
+        return any(steps.stream()
+                .map(step -> step.calls().stream()
+                        .mapToDouble(call -> share(here, call))
+                        .sum()));
     }
 
     /// A call counts if somebody waits for it where they have to, and long enough for an answer.
     private double share(Place here, Call call) {
         Place next = next(here, call.to());
-        boolean counts =
-                call.isFor(request.name())
-                        && (call.waits() || next.queued())
-                        && call.patience().timeout()
-                                >= 2 * design.component(call.to()).service().mean();
+        boolean counts = call.isFor(request.name())
+                && (call.waits() || next.queued())
+                && call.patience().timeout()
+                        >= 2 * design.component(call.to()).service().mean();
         return counts ? call.share() * share(next) : 0;
     }
 

@@ -28,33 +28,26 @@ public record Reference(String text, Drawing drawing) {
         Map<String, Integer> machines = new HashMap<>();
         for (Component part : design.components().values()) {
             if (part.cost().orElse(0.0) > 0) {
-                machines.put(
-                        part.name(),
-                        Math.max(least(part, interview, scale), needed(part, demands)));
+                machines.put(part.name(), Math.max(least(part, interview, scale), needed(part, demands)));
             }
         }
         // A fallback gets a part of the load of what it stands in for.
         design.components().values().stream()
                 .flatMap(Component::allCalls)
-                .forEach(call ->
-                        call.patience()
-                                .fallback()
-                                .ifPresent(name -> {
-                                    int half = Math.ceilDiv(machines.getOrDefault(call.to(), 0), 2);
-                                    machines.computeIfPresent(
-                                            name, (_, own) -> Math.max(own, half));
-                                }));
+                .forEach(call -> call.patience().fallback().ifPresent(name -> {
+                    int half = Math.ceilDiv(machines.getOrDefault(call.to(), 0), 2);
+                    machines.computeIfPresent(name, (_, own) -> Math.max(own, half));
+                }));
         String sized = DrawnText.sized(text, machines);
         return new Reference(sized, read(sized, interview, scale));
     }
 
     private static int needed(Component part, List<Demand> demands) {
-        double worst = demands.stream().mapToDouble(it -> it.busyServers(part)).max().orElse(0);
+        double worst =
+                demands.stream().mapToDouble(it -> it.busyServers(part)).max().orElse(0);
         double usual = demands.getFirst().busyServers(part);
-        return (int)
-                Math.max(
-                        Math.ceil(worst / BUSY / part.slots()),
-                        Math.ceil(usual / BUSY_WITHOUT_ONE / part.slots()) + 1);
+        return (int) Math.max(
+                Math.ceil(worst / BUSY / part.slots()), Math.ceil(usual / BUSY_WITHOUT_ONE / part.slots()) + 1);
     }
 
     /// Two, unless the interviewer's facts ask for more.
@@ -67,19 +60,10 @@ public record Reference(String text, Drawing drawing) {
     }
 
     static Drawing read(String text, DesignInterview interview, Scale scale) {
-        return Drawing.read(
-                        text,
-                        interview,
-                        scale,
-                        (line, sentence) -> {
-                            throw new IllegalStateException(
-                                    "a design of "
-                                            + interview.slug()
-                                            + ", line "
-                                            + line
-                                            + ": "
-                                            + sentence);
-                        })
+        return Drawing.read(text, interview, scale, (line, sentence) -> {
+                    throw new IllegalStateException(
+                            "a design of " + interview.slug() + ", line " + line + ": " + sentence);
+                })
                 .orElseThrow();
     }
 }

@@ -42,13 +42,8 @@ final class Routing {
         order.addAll(drawn.components().values());
         Architecture split = drawn;
         for (Component each : order) {
-            List<String> kinds =
-                    List.copyOf(routing.arriving.getOrDefault(each.name(), rates.keySet()));
-            split =
-                    split.with(
-                            each.withSteps(
-                                    routing.split(each.calls(), kinds),
-                                    routing.split(each.misses(), kinds)));
+            List<String> kinds = List.copyOf(routing.arriving.getOrDefault(each.name(), rates.keySet()));
+            split = split.with(each.withSteps(routing.split(each.calls(), kinds), routing.split(each.misses(), kinds)));
         }
         return split;
     }
@@ -78,13 +73,11 @@ final class Routing {
     }
 
     private Optional<Step> only(Step step, String kind, IdentityHashMap<Call, Set<String>> meant) {
-        List<Call> calls =
-                step.calls().stream()
-                        .filter(call -> call.isFor(kind) && call.share() > 0)
-                        .filter(call -> meant.getOrDefault(call, Set.of(kind)).contains(kind))
-                        .map(call ->
-                                (meant.containsKey(call) ? call.withShare(1) : call).only(kind))
-                        .toList();
+        List<Call> calls = step.calls().stream()
+                .filter(call -> call.isFor(kind) && call.share() > 0)
+                .filter(call -> meant.getOrDefault(call, Set.of(kind)).contains(kind))
+                .map(call -> (meant.containsKey(call) ? call.withShare(1) : call).only(kind))
+                .toList();
         for (Call call : calls) {
             Stream.concat(Stream.of(call.to()), call.patience().fallback().stream())
                     .forEach(to -> arrives(to, kind));
@@ -93,16 +86,15 @@ final class Routing {
             return calls.stream().<Step>map(call -> call).findFirst();
         }
         double sum = calls.stream().mapToDouble(Call::share).sum();
-        List<Call> all = calls.stream().map(call -> call.withShare(call.share() / sum)).toList();
-        return Optional.of(
-                all.size() == 1 ? all.getFirst() : new Step.Choice(all, choice.leastBusy()));
+        List<Call> all =
+                calls.stream().map(call -> call.withShare(call.share() / sum)).toList();
+        return Optional.of(all.size() == 1 ? all.getFirst() : new Step.Choice(all, choice.leastBusy()));
     }
 
     /// Tries every way to send each kind down one branch. Equal shares are shards.
     ///
     /// @return whether one of them fits
-    private boolean branches(
-            List<Call> calls, List<String> kinds, IdentityHashMap<Call, Set<String>> meant) {
+    private boolean branches(List<Call> calls, List<String> kinds, IdentityHashMap<Call, Set<String>> meant) {
         if (calls.size() > kinds.size()
                 || calls.stream().map(Call::share).distinct().count() < 2
                 || calls.stream().anyMatch(call -> !call.kinds().isEmpty())
@@ -143,6 +135,8 @@ final class Routing {
 
     private double share(Set<String> some, List<String> all) {
         return some.stream().mapToDouble(kind -> rates.getOrDefault(kind, 0.0)).sum()
-                / all.stream().mapToDouble(kind -> rates.getOrDefault(kind, 0.0)).sum();
+                / all.stream()
+                        .mapToDouble(kind -> rates.getOrDefault(kind, 0.0))
+                        .sum();
     }
 }

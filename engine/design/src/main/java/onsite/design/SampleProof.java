@@ -52,20 +52,15 @@ public final class SampleProof {
             complain(file, "it costs too much", peak);
         }
         trial.lostMachine(peak)
-                .ifPresent(lost ->
-                        complain(
-                                file,
-                                "it can't lose a machine of " + lost.getKey(),
-                                lost.getValue()));
+                .ifPresent(lost -> complain(file, "it can't lose a machine of " + lost.getKey(), lost.getValue()));
     }
 
     /// With the numbers that are nearest to the load in its file.
     private void flawed(Sample flawed) {
         double load = Trial.load(flawed.architecture());
-        Scale scale =
-                ScaleDraw.all(interview, Level.SENIOR).stream()
-                        .min(Comparator.comparingDouble(it -> Math.abs(interview.load(it) - load)))
-                        .orElseThrow();
+        Scale scale = ScaleDraw.all(interview, Level.SENIOR).stream()
+                .min(Comparator.comparingDouble(it -> Math.abs(interview.load(it) - load)))
+                .orElseThrow();
         check(
                 "the design that fails in " + flawed.fails().orElse(""),
                 Reference.read(flawed.text(), interview, scale),
@@ -92,16 +87,12 @@ public final class SampleProof {
     }
 
     private void complain(String file, String what, Outcome outcome) {
-        complaints.add(
-                "%s: %s at %s requests a second, where %s; busiest is %s"
-                        .formatted(
-                                file,
-                                what,
-                                Measured.count(outcome.load()),
-                                Measured.clause(
-                                        outcome,
-                                        interview.objectives(),
-                                        interview.scale(Level.SENIOR)),
-                                outcome.bottleneck()));
+        complaints.add("%s: %s at %s requests a second, where %s; busiest is %s"
+                .formatted(
+                        file,
+                        what,
+                        Measured.count(outcome.load()),
+                        Measured.clause(outcome, interview.objectives(), interview.scale(Level.SENIOR)),
+                        outcome.bottleneck()));
     }
 }

@@ -37,15 +37,11 @@ public record Scale(Map<String, Double> values) {
 
     /// @param measured replaces names that aren't part of the scale, such as `errors`
     public String fill(String text, Map<String, String> measured) {
-        return NAME.matcher(text)
-                .replaceAll(name -> {
-                    Double value = values.get(name.group(1));
-                    String words =
-                            value == null
-                                    ? measured.getOrDefault(name.group(1), name.group())
-                                    : words(value);
-                    return Matcher.quoteReplacement(words);
-                });
+        return NAME.matcher(text).replaceAll(name -> {
+            Double value = values.get(name.group(1));
+            String words = value == null ? measured.getOrDefault(name.group(1), name.group()) : words(value);
+            return Matcher.quoteReplacement(words);
+        });
     }
 
     /// As people say it: `20 million`, `100,000`, `0.2`.

@@ -33,24 +33,24 @@ public final class ScaleDraw {
     ///
     /// @param last those of the candidate's last interview about this system; the new load is at
     ///   least three times as large, or at most a third
-    public static Scale draw(
-            DesignInterview interview, Level level, Optional<Scale> last, long seed) {
+    public static Scale draw(DesignInterview interview, Level level, Optional<Scale> last, long seed) {
         List<Scale> all = unpriced(interview, level);
         double old = last.map(interview::load).orElse(Double.POSITIVE_INFINITY);
-        List<Scale> fresh =
-                all.stream()
-                        .filter(each -> {
-                            double load = interview.load(each);
-                            return Math.max(load / old, old / load) >= APART;
-                        })
-                        .toList();
+        List<Scale> fresh = all.stream()
+                .filter(each -> {
+                    double load = interview.load(each);
+                    return Math.max(load / old, old / load) >= APART;
+                })
+                .toList();
         List<Scale> possible = fresh.isEmpty() ? all : fresh;
         return priced(interview, possible.get(new SplittableRandom(seed).nextInt(possible.size())));
     }
 
     /// Every scale that an interview of this level can have, the smallest first.
     static List<Scale> all(DesignInterview interview, Level level) {
-        return unpriced(interview, level).stream().map(each -> priced(interview, each)).toList();
+        return unpriced(interview, level).stream()
+                .map(each -> priced(interview, each))
+                .toList();
     }
 
     private static List<Scale> unpriced(DesignInterview interview, Level level) {
@@ -76,12 +76,11 @@ public final class ScaleDraw {
     public static String text(Scale scale) {
         return new TreeMap<>(scale.values())
                 .entrySet().stream()
-                        .map(each ->
-                                each.getKey()
-                                        + "="
-                                        + BigDecimal.valueOf(each.getValue())
-                                                .stripTrailingZeros()
-                                                .toPlainString())
+                        .map(each -> each.getKey()
+                                + "="
+                                + BigDecimal.valueOf(each.getValue())
+                                        .stripTrailingZeros()
+                                        .toPlainString())
                         .collect(Collectors.joining(" "));
     }
 

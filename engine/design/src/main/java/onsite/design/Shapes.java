@@ -67,10 +67,9 @@ public final class Shapes {
     /// All components, in the order of the text; empty if it isn't YAML.
     public static Optional<List<Shape>> of(String text) {
         try {
-            return Optional.of(
-                    child(parsed(text), "components").getValue().stream()
-                            .map(Shapes::shape)
-                            .toList());
+            return Optional.of(child(parsed(text), "components").getValue().stream()
+                    .map(Shapes::shape)
+                    .toList());
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -85,11 +84,7 @@ public final class Shapes {
                 if (kind.getValueNode() instanceof MappingNode keys) {
                     value(keys, "entry")
                             .ifPresent(to ->
-                                    entries.add(
-                                            new Arrow(
-                                                    word(to),
-                                                    Map.of("for", word(kind.getKeyNode())),
-                                                    false)));
+                                    entries.add(new Arrow(word(to), Map.of("for", word(kind.getKeyNode())), false)));
                 }
             }
             value(root, "entry")
@@ -113,8 +108,7 @@ public final class Shapes {
         if (component.getValueNode() instanceof MappingNode mapping) {
             for (NodeTuple each : mapping.getValue()) {
                 String key = word(each.getKeyNode());
-                if (DrawnText.CALLS.contains(key)
-                        && each.getValueNode() instanceof SequenceNode calls) {
+                if (DrawnText.CALLS.contains(key) && each.getValueNode() instanceof SequenceNode calls) {
                     calls.getValue().forEach(call -> arrows(call, key, arrows));
                 } else {
                     settings.put(key, word(each.getValueNode()));
@@ -139,13 +133,10 @@ public final class Shapes {
             settings.put(
                     word(each.getKeyNode()),
                     each.getValueNode() instanceof SequenceNode list
-                            ? list.getValue().stream()
-                                    .map(YamlNodes::word)
-                                    .collect(Collectors.joining(", "))
+                            ? list.getValue().stream().map(YamlNodes::word).collect(Collectors.joining(", "))
                             : word(each.getValueNode()));
         }
-        value(mapping, "to")
-                .ifPresent(to -> arrows.add(new Arrow(word(to), settings, key.equals("misses"))));
+        value(mapping, "to").ifPresent(to -> arrows.add(new Arrow(word(to), settings, key.equals("misses"))));
     }
 
     private static String percent(String share) {

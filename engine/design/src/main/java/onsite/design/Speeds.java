@@ -33,8 +33,7 @@ public record Speeds(List<Known> known) {
 
     /// A CDN only helps systems whose interviewer says so.
     public double hits(Kind kind) {
-        return of(kind).flatMap(Known::hits)
-                .orElse(kind == Kind.CACHE ? 0.9 : kind == Kind.MEMORY ? 0.5 : 0);
+        return of(kind).flatMap(Known::hits).orElse(kind == Kind.CACHE ? 0.9 : kind == Kind.MEMORY ? 0.5 : 0);
     }
 
     private Optional<Known> of(Kind kind) {

@@ -43,7 +43,6 @@ final class Spoken {
 
     /// Whether it came more than once, and for most of the questions that weren't skipped.
     boolean stayedGibberish() {
-        return garbled.values().stream().mapToInt(times -> times).sum() > 1
-                && garbled.size() > answered.size();
+        return garbled.values().stream().mapToInt(times -> times).sum() > 1 && garbled.size() > answered.size();
     }
 }

@@ -20,10 +20,9 @@ final class StandIn {
     /// The busiest store; empty if the design uses a cache.
     static Optional<Component> forCache(Architecture design) {
         Demand demand = Demand.of(design);
-        boolean hasCache =
-                demand.callersFirst().stream()
-                        .filter(each -> Drawing.kind(each) == Kind.CACHE)
-                        .anyMatch(each -> demand.rate(each.name()) >= USED * Trial.load(design));
+        boolean hasCache = demand.callersFirst().stream()
+                .filter(each -> Drawing.kind(each) == Kind.CACHE)
+                .anyMatch(each -> demand.rate(each.name()) >= USED * Trial.load(design));
         return demand.callersFirst().stream()
                 .filter(each -> !hasCache && STORES.contains(Drawing.kind(each)))
                 .max(Comparator.comparingDouble(each -> demand.rate(each.name())));

@@ -68,7 +68,8 @@ public final class Trial {
         }
         Event event = dive.event().get();
         Fault fault = Fault.of(event, drawing.architecture(), interview, scale);
-        return run(event.retries().map(fault::retried).orElse(fault), event.start().orElse(1.0));
+        return run(
+                event.retries().map(fault::retried).orElse(fault), event.start().orElse(1.0));
     }
 
     /// Everything that [Marks] needs to know about a final design.
@@ -110,24 +111,15 @@ public final class Trial {
         double seconds = Math.clamp(VISITS / Demand.of(design).total(), SECONDS_MIN, SECONDS_MAX);
         double at = seconds / 5;
         List<Change> events = new ArrayList<>();
-        fault.hit()
-                .forEach(hit ->
-                        events.add(
-                                new Change.Setting(
-                                        at, FOREVER, hit.component(), hit.settings(), "")));
+        fault.hit().forEach(hit -> events.add(new Change.Setting(at, FOREVER, hit.component(), hit.settings(), "")));
         fault.burst().ifPresent(it -> events.add(new Change.Jobs(at, it.component(), it.jobs())));
         if (start < 1) {
             events.add(new Change.Traffic(at, FOREVER, 1 / start, Set.of()));
         }
         // Requests that hang only fail when people give up.
         double settled = at + (fault.hangs() ? 1.1 * Drawing.PATIENCE_SECONDS : 0);
-        Run run =
-                Simulation.run(
-                        design.withRequests(kind -> kind.times(start))
-                                .during(
-                                        events,
-                                        Math.max(0.3, seconds / 10),
-                                        settled + seconds - at));
+        Run run = Simulation.run(design.withRequests(kind -> kind.times(start))
+                .during(events, Math.max(0.3, seconds / 10), settled + seconds - at));
         boolean isOver = run.timeline().getLast().from() < settled;
         Report after = isOver ? run.whole() : run.between(settled, FOREVER);
         return outcome(fault, run, after, events.isEmpty() ? -1 : at);
@@ -155,9 +147,7 @@ public final class Trial {
         boolean retries = design.requests().getFirst().patience().retries() > 0;
         return new Outcome(
                 event,
-                retries
-                        ? after.component(design.requests().getFirst().entry()).arrivalRate()
-                        : load,
+                retries ? after.component(design.requests().getFirst().entry()).arrivalRate() : load,
                 after.all().errorRate(),
                 run.stopped() || after.all().throughput() == 0
                         ? FOREVER
@@ -166,7 +156,9 @@ public final class Trial {
                 bottleneck,
                 load / most,
                 busy,
-                run.timeline().stream().map(part -> Math.rint(part.all().throughput())).toList(),
+                run.timeline().stream()
+                        .map(part -> Math.rint(part.all().throughput()))
+                        .toList(),
                 run.timeline().stream().map(part -> part.to() - part.from()).toList(),
                 drawing.cost());
     }
@@ -181,14 +173,11 @@ public final class Trial {
         double backlog = 0;
         if (fault.burst().isPresent()) {
             Component workers = design.component(fault.burst().get().component());
-            double share =
-                    Demand.of(design).rate(workers.name()) / rate(design.requests().getFirst());
-            backlog =
-                    share > 0.05
-                            ? fault.burst().get().jobs()
-                                    * workers.service().mean()
-                                    / workers.servers()
-                            : 0;
+            double share = Demand.of(design).rate(workers.name())
+                    / rate(design.requests().getFirst());
+            backlog = share > 0.05
+                    ? fault.burst().get().jobs() * workers.service().mean() / workers.servers()
+                    : 0;
         }
         return after.requests().values().stream()
                 .filter(answers -> answers.throughput() > 0)

@@ -28,7 +28,10 @@ public final class Walkthrough {
 
         /// What goes wrong with an answer; empty if it isn't one of the wrong ones.
         public Optional<String> reply(String answer) {
-            return wrong.stream().filter(it -> it.say().equals(answer)).map(Wrong::reply).findAny();
+            return wrong.stream()
+                    .filter(it -> it.say().equals(answer))
+                    .map(Wrong::reply)
+                    .findAny();
         }
     }
 
@@ -58,9 +61,8 @@ public final class Walkthrough {
 
     /// Only the first answer to a question counts.
     Optional<Answer> hear(Act act) {
-        Optional<Answer> answer =
-                open().filter(it -> it.id().equals(act.get("id")))
-                        .map(it -> new Answer(it, act.get("text"), !act.get("right").isEmpty()));
+        Optional<Answer> answer = open().filter(it -> it.id().equals(act.get("id")))
+                .map(it -> new Answer(it, act.get("text"), !act.get("right").isEmpty()));
         answer.ifPresent(it -> answers.put(it.question().id(), it));
         return answer;
     }

@@ -20,20 +20,16 @@ import onsite.design.EstimateGrades.Grade;
 /// and look at whether the result grows with it: `3M × 10 ÷ 86,400` does, but `700 × 1` has no such
 /// number, and `3M × 0 + 700` ignores it. A result without a calculation has to be right.
 final class Workings {
-    private static final Pattern OPERATOR =
-            Pattern.compile("[*×·÷+]|/\\s*[\\d(]|[xX]\\s*\\d|%\\s*of");
+    private static final Pattern OPERATOR = Pattern.compile("[*×·÷+]|/\\s*[\\d(]|[xX]\\s*\\d|%\\s*of");
 
     /// What divides by it, its digits, and what says how large it is.
     private static final Pattern NUMBER =
-            Pattern.compile(
-                    "([/÷][\\s(~]*)?(\\d+(?:[,_']\\d{3})*(?:\\.\\d+)?(?:[eE]\\d{1,2})?)"
-                            + "(\\s*(?i:thousand|million|billion|bn|mil|[kmgtp]i?b|[kmb])\\b)?");
+            Pattern.compile("([/÷][\\s(~]*)?(\\d+(?:[,_']\\d{3})*(?:\\.\\d+)?(?:[eE]\\d{1,2})?)"
+                    + "(\\s*(?i:thousand|million|billion|bn|mil|[kmgtp]i?b|[kmb])\\b)?");
 
     /// What converts between units of time, or of size.
     private static final List<Double> DIVISORS =
-            List.of(
-                    24.0, 60.0, 3_600.0, 86_400.0, 1e5, 2.6e6, 3.15e7, 1_440.0, 1e3, 1e6, 1e9,
-                    1e12);
+            List.of(24.0, 60.0, 3_600.0, 86_400.0, 1e5, 2.6e6, 3.15e7, 1_440.0, 1e3, 1e6, 1e9, 1e12);
 
     /// Dividing by less than this may be an assumption, such as eight busy hours.
     private static final double ASSUMED = 100;
@@ -63,28 +59,25 @@ final class Workings {
 
     private Workings(DesignInterview interview, Scale scale) {
         milestones = new Milestones(interview, scale);
-        stated =
-                interview.facts().stream()
-                        .flatMap(fact -> SMALL.matcher(fact.answer()).results())
-                        .map(found -> Double.valueOf(found.group()))
-                        .toList();
+        stated = interview.facts().stream()
+                .flatMap(fact -> SMALL.matcher(fact.answer()).results())
+                .map(found -> Double.valueOf(found.group()))
+                .toList();
     }
 
     /// The ids of the estimates that aren't guesses, however far off they are.
     ///
     /// @param texts what the candidate typed, by the id of the estimate
-    static Set<String> derived(
-            DesignInterview interview, Scale scale, Map<String, String> texts, List<Grade> grades) {
+    static Set<String> derived(DesignInterview interview, Scale scale, Map<String, String> texts, List<Grade> grades) {
         var workings = new Workings(interview, scale);
         for (Grade grade : grades) {
             String id = grade.estimate().id();
-            grade.written()
-                    .ifPresent(result -> {
-                        if (workings.isDerived(plain(texts.getOrDefault(id, "")), grade, result)) {
-                            workings.derived.add(id);
-                        }
-                        workings.names.put(id, result);
-                    });
+            grade.written().ifPresent(result -> {
+                if (workings.isDerived(plain(texts.getOrDefault(id, "")), grade, result)) {
+                    workings.derived.add(id);
+                }
+                workings.names.put(id, result);
+            });
         }
         return Set.copyOf(workings.derived);
     }
@@ -99,14 +92,14 @@ final class Workings {
     }
 
     private boolean isDerived(String text, Grade grade, Quantity result) {
-        List<MatchResult> numbers = NUMBER.matcher(text).results().limit(NUMBERS_MAX).toList();
+        List<MatchResult> numbers =
+                NUMBER.matcher(text).results().limit(NUMBERS_MAX).toList();
         // Multiplying by one or adding zero isn't a calculation.
-        boolean calculates =
-                OPERATOR.matcher(text).find()
-                        && numbers.stream()
-                                        .filter(it -> !it.group().matches("[/÷\\s]*[01]"))
-                                        .count()
-                                > 1;
+        boolean calculates = OPERATOR.matcher(text).find()
+                && numbers.stream()
+                                .filter(it -> !it.group().matches("[/÷\\s]*[01]"))
+                                .count()
+                        > 1;
         if (!calculates && isRounded(result, grade.right())) {
             return true;
         }
@@ -117,18 +110,13 @@ final class Workings {
     /// What a calculation divides by for no known reason. That leads from anywhere to any result:
     /// `3M ÷ 4,000`.
     private double madeUp(List<MatchResult> numbers) {
-        List<Double> known =
-                Stream.of(DIVISORS.stream(), milestones.divisors(), stated.stream())
-                        .flatMap(it -> it)
-                        .toList();
+        List<Double> known = Stream.of(DIVISORS.stream(), milestones.divisors(), stated.stream())
+                .flatMap(it -> it)
+                .toList();
         return numbers.stream()
                 .flatMap(it ->
-                        values(it)
-                                .limit(1)
-                                .map(Quantity::value)
-                                .map(value -> it.group(1) == null ? 1 / value : value))
-                .filter(divisor ->
-                        divisor > 1 && known.stream().noneMatch(it -> isNear(divisor, it, ROUNDED)))
+                        values(it).limit(1).map(Quantity::value).map(value -> it.group(1) == null ? 1 / value : value))
+                .filter(divisor -> divisor > 1 && known.stream().noneMatch(it -> isNear(divisor, it, ROUNDED)))
                 .reduce(1.0, (a, b) -> a * b);
     }
 
@@ -149,13 +137,12 @@ final class Workings {
         boolean depends = false;
         for (int i = 0; i < steps.size(); i++) {
             int line = i;
-            List<MatchResult> known = left.stream().filter(it -> isKnown(it, given, own)).toList();
+            List<MatchResult> known =
+                    left.stream().filter(it -> isKnown(it, given, own)).toList();
             left.removeAll(known);
             known.forEach(number -> doubled.add(Calculation.steps(doubled(text, number), names)));
             Optional<Quantity> result = steps.get(line).result();
-            depends =
-                    result.isPresent()
-                            && doubled.stream().anyMatch(it -> grew(result.get(), it.get(line)));
+            depends = result.isPresent() && doubled.stream().anyMatch(it -> grew(result.get(), it.get(line)));
             if (depends) {
                 own.add(result.orElseThrow());
             }
@@ -165,29 +152,19 @@ final class Workings {
 
     private static boolean isKnown(MatchResult number, List<Quantity> given, List<Quantity> own) {
         return values(number)
-                .anyMatch(value ->
-                        own.stream().anyMatch(it -> standsFor(value, it, true))
-                                || given.stream()
-                                        .anyMatch(it ->
-                                                standsFor(
-                                                        value,
-                                                        it,
-                                                        it.bytes() == 0 && it.value() >= LARGE)));
+                .anyMatch(value -> own.stream().anyMatch(it -> standsFor(value, it, true))
+                        || given.stream().anyMatch(it -> standsFor(value, it, it.bytes() == 0 && it.value() >= LARGE)));
     }
 
     /// People leave units out, but a size never stands for a count.
     private static boolean standsFor(Quantity written, Quantity known, boolean loosely) {
         return written.bytes() <= known.bytes()
-                && (loosely
-                        ? isNear(written.value(), known.value(), ROUNDED)
-                        : isRounded(written, known));
+                && (loosely ? isNear(written.value(), known.value(), ROUNDED) : isRounded(written, known));
     }
 
     private static String doubled(String text, MatchResult number) {
         var digits = new BigDecimal(number.group(2).replaceAll("[,_']", ""));
-        return text.substring(0, number.start(2))
-                + digits.add(digits).toPlainString()
-                + text.substring(number.end(2));
+        return text.substring(0, number.start(2)) + digits.add(digits).toPlainString() + text.substring(number.end(2));
     }
 
     /// A term of a sum doubles only a part of it. A line that states its result no longer holds.
@@ -199,10 +176,9 @@ final class Workings {
     }
 
     private static boolean isRounded(Quantity written, Quantity right) {
-        int digits =
-                new BigDecimal(written.value(), new MathContext(6))
-                        .stripTrailingZeros()
-                        .precision();
+        int digits = new BigDecimal(written.value(), new MathContext(6))
+                .stripTrailingZeros()
+                .precision();
         return isNear(written.standard(), right.standard(), digits <= 2 ? ROUGH : PRECISE);
     }
 

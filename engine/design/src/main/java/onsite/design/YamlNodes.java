@@ -48,8 +48,7 @@ final class YamlNodes {
         options.setProcessComments(true);
         options.setMaxAliasesForCollections(0);
         try {
-            return Optional.ofNullable(
-                            new Yaml(new SafeConstructor(options)).compose(new StringReader(text)))
+            return Optional.ofNullable(new Yaml(new SafeConstructor(options)).compose(new StringReader(text)))
                     .orElseGet(YamlNodes::mapping);
         } catch (YAMLException e) {
             throw new IllegalArgumentException(unreadable().getMessage(), e);
@@ -85,7 +84,10 @@ final class YamlNodes {
     }
 
     static Optional<Node> value(MappingNode mapping, String key) {
-        return mapping.getValue().stream().filter(is(key)).map(NodeTuple::getValueNode).findFirst();
+        return mapping.getValue().stream()
+                .filter(is(key))
+                .map(NodeTuple::getValueNode)
+                .findFirst();
     }
 
     static void put(MappingNode mapping, String key, Node value) {
@@ -116,11 +118,6 @@ final class YamlNodes {
     }
 
     static ScalarNode scalar(String text) {
-        return new ScalarNode(
-                new Resolver().resolve(NodeId.scalar, text, true),
-                text,
-                null,
-                null,
-                ScalarStyle.PLAIN);
+        return new ScalarNode(new Resolver().resolve(NodeId.scalar, text, true), text, null, null, ScalarStyle.PLAIN);
     }
 }

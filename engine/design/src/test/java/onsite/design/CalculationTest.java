@@ -18,10 +18,7 @@ class CalculationTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     62^7 | 3.52T
                     62⁷ = 3.5 trillion | 3.5T
                     2^30 bytes | 1.07 GB
@@ -47,10 +44,7 @@ class CalculationTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     1+1 = 6944/s | 1+1 is 2, not 6,944/s.
                     200M messages * 1KB * 365 * 5 = 365 GB | 200M messages * 1KB * 365 * 5 is 365 TB, not 365 GB.
                     1 = 5.5B | 1 is 1, not 5.5B.
@@ -70,7 +64,8 @@ class CalculationTest {
         "1.5 GB/day * 1825"
     })
     void unitsThatPeopleLeaveOutAreThoseOfTheEstimate(String text) {
-        Interviewing now = new Candidate("url-shortener").estimates("storage", text).now();
+        Interviewing now =
+                new Candidate("url-shortener").estimates("storage", text).now();
         assertThat(now.grades()).filteredOn(EstimateGrades.Grade::close).hasSize(1);
     }
 
@@ -79,25 +74,23 @@ class CalculationTest {
     private static Term term(SplittableRandom random, int depth) {
         int digits = random.nextInt(1, 1_000);
         if (depth == 0) {
-            List<Term> ways =
-                    List.of(
-                            new Term("" + digits, digits),
-                            new Term("~" + digits + "k", digits * 1e3),
-                            new Term(digits + ",000 users", digits * 1e3),
-                            new Term(digits + " million", digits * 1e6),
-                            new Term(digits + "e2", digits * 1e2),
-                            new Term(digits + "%", digits / 1e2),
-                            new Term(digits + "^2", (double) digits * digits));
+            List<Term> ways = List.of(
+                    new Term("" + digits, digits),
+                    new Term("~" + digits + "k", digits * 1e3),
+                    new Term(digits + ",000 users", digits * 1e3),
+                    new Term(digits + " million", digits * 1e6),
+                    new Term(digits + "e2", digits * 1e2),
+                    new Term(digits + "%", digits / 1e2),
+                    new Term(digits + "^2", (double) digits * digits));
             return ways.get(random.nextInt(ways.size()));
         }
         Term a = term(random, random.nextInt(depth));
         Term b = term(random, random.nextInt(depth));
-        List<Term> ways =
-                List.of(
-                        new Term("(" + a.text + " + " + b.text + ")", a.value + b.value),
-                        new Term("(" + a.text + " x " + b.text + ")", a.value * b.value),
-                        new Term("(" + a.text + "*" + b.text + ")", a.value * b.value),
-                        new Term("(" + a.text + " / " + b.text + ")", a.value / b.value));
+        List<Term> ways = List.of(
+                new Term("(" + a.text + " + " + b.text + ")", a.value + b.value),
+                new Term("(" + a.text + " x " + b.text + ")", a.value * b.value),
+                new Term("(" + a.text + "*" + b.text + ")", a.value * b.value),
+                new Term("(" + a.text + " / " + b.text + ")", a.value / b.value));
         return ways.get(random.nextInt(ways.size()));
     }
 
@@ -109,24 +102,24 @@ class CalculationTest {
             assertThat(last(term.text).result().map(Quantity::value).orElse(Double.NaN))
                     .as(term.text)
                     .isCloseTo(term.value, Percentage.withPercentage(1e-6));
-            assertThat(last(term.text + " = " + term.value).result()).as(term.text).isPresent();
-            assertThat(last(term.text + " = " + 2 * term.value).result()).as(term.text).isEmpty();
+            assertThat(last(term.text + " = " + term.value).result())
+                    .as(term.text)
+                    .isPresent();
+            assertThat(last(term.text + " = " + 2 * term.value).result())
+                    .as(term.text)
+                    .isEmpty();
         }
     }
 
     @Test
     void anyTextGetsAResultOrASentence() {
         List<String> pieces =
-                List.of(
-                        "1|0|9e99|2.5|B|k|KB|day|s|per|x|a|(|)|^|-|/|*|=|~|≈|%|:|,|.| | |²|#"
-                                .split("\\|", -1));
+                List.of("1|0|9e99|2.5|B|k|KB|day|s|per|x|a|(|)|^|-|/|*|=|~|≈|%|:|,|.| | |²|#".split("\\|", -1));
         var random = new SplittableRandom(2);
         for (int i = 0; i < 10 * TRIES; i++) {
             var text = new StringBuilder();
-            random.ints(random.nextInt(1, 12), 0, pieces.size())
-                    .forEach(n -> text.append(pieces.get(n)));
-            for (Calculation step :
-                    Calculation.steps(text.toString(), Map.of("a", Quantity.of(2)))) {
+            random.ints(random.nextInt(1, 12), 0, pieces.size()).forEach(n -> text.append(pieces.get(n)));
+            for (Calculation step : Calculation.steps(text.toString(), Map.of("a", Quantity.of(2)))) {
                 assertThat(step.result().map(Quantity::toString).orElse(step.trouble()))
                         .as("%s", text)
                         .matches(step.result().isPresent() ? "-?\\d.*" : ".+[.?]");

@@ -10,10 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CalculatorTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     20M people × 10 feeds/person/day ÷ 86,400 s/day | 2,315/s
                     20M people × 0.2 posts/person/day ÷ 86,400 s/day | 46.3/s
                     (2,315/s + 46/s) × 3 | 7,083/s
@@ -43,10 +40,7 @@ class CalculatorTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     20M × | Something is missing at the end.
                     users × 3 | Write a number instead of “users”.
                     1,5M | Write a number instead of “,5M”.

@@ -40,16 +40,16 @@ final class Candidate {
                 "walkthrough",
                 String.join(
                         " ",
-                        interview.walkthrough().stream().map(Walkthrough.Question::id).toList()));
+                        interview.walkthrough().stream()
+                                .map(Walkthrough.Question::id)
+                                .toList()));
         return does(Act.Kind.BEGIN, fields);
     }
 
     Candidate chooses(boolean right) {
         Walkthrough.Question open = now().walkthrough().open().orElseThrow();
         String text = right ? open.right() : open.wrong().getFirst().say();
-        return does(
-                Act.Kind.CHOOSE,
-                Map.of("id", open.id(), "text", text, "right", right ? "yes" : ""));
+        return does(Act.Kind.CHOOSE, Map.of("id", open.id(), "text", text, "right", right ? "yes" : ""));
     }
 
     static DesignInterview interview(String design) {
@@ -123,17 +123,15 @@ final class Candidate {
 
     /// Expects nothing to happen in either fault.
     Candidate runsFaults() {
-        interview
-                .faults()
-                .forEach(dive ->
-                        runs(dive.id(), Map.of("errors", "0", "latency", "30", "freshness", "1")));
+        interview.faults().forEach(dive -> runs(dive.id(), Map.of("errors", "0", "latency", "30", "freshness", "1")));
         return this;
     }
 
     Marks ends() {
         var fields = new HashMap<String, String>();
         now().measure().forEach((key, outcome) -> fields.put(key, kept(outcome)));
-        return Marks.of(does(Act.Kind.MEASURE, fields).does(Act.Kind.END, Map.of()).now());
+        return Marks.of(
+                does(Act.Kind.MEASURE, fields).does(Act.Kind.END, Map.of()).now());
     }
 
     String heard() {

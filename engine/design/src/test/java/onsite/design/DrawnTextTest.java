@@ -7,8 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DrawnTextTest {
-    private static final String FEED =
-            """
+    private static final String FEED = """
             # a small feed
             load: {rate: 900/s}
             entry: api
@@ -23,14 +22,10 @@ class DrawnTextTest {
 
     @Test
     void startsWithNothing() {
-        DrawnText.Added balancer =
-                DrawnText.add("", Part.LOAD_BALANCER, Optional.empty(), "", true);
+        DrawnText.Added balancer = DrawnText.add("", Part.LOAD_BALANCER, Optional.empty(), "", true);
         DrawnText.Added service =
-                DrawnText.add(
-                        balancer.text(), Part.SERVICE, Optional.of(balancer.name()), "click", true);
-        assertThat(service.text())
-                .isEqualTo(
-                        """
+                DrawnText.add(balancer.text(), Part.SERVICE, Optional.of(balancer.name()), "click", true);
+        assertThat(service.text()).isEqualTo("""
                         components:
                           balancer:
                             kind: balancer
@@ -45,17 +40,14 @@ class DrawnTextTest {
 
     @Test
     void changesACallThatIsOnlyAName() {
-        String text =
-                DrawnText.setCall(
-                        FEED.replace("{to: cache}", "cache"), "api", "cache", "for", "feed, post");
+        String text = DrawnText.setCall(FEED.replace("{to: cache}", "cache"), "api", "cache", "for", "feed, post");
         assertThat(text).contains("calls: [{to: cache, for: [feed, post]}, {to: db, write: true}]");
         assertThat(DrawnText.setCall(text, "api", "cache", "for", "")).isEqualTo(FEED);
     }
 
     @Test
     void machinesReplaceServers() {
-        assertThat(DrawnText.set(FEED, "db", "machines", "2"))
-                .contains("db: {service: exponential 5ms, machines: 2}");
+        assertThat(DrawnText.set(FEED, "db", "machines", "2")).contains("db: {service: exponential 5ms, machines: 2}");
     }
 
     @Test
@@ -79,8 +71,7 @@ class DrawnTextTest {
         assertThat(DrawnText.rename(FEED, "api", "feed")).contains("entry: feed");
         assertThatThrownBy(() -> DrawnText.rename(FEED, "db", "cache"))
                 .hasMessage("There's already a component called cache.");
-        assertThatThrownBy(() -> DrawnText.rename(FEED, "db", "a: b"))
-                .hasMessageStartingWith("Use letters");
+        assertThatThrownBy(() -> DrawnText.rename(FEED, "db", "a: b")).hasMessageStartingWith("Use letters");
     }
 
     @Test

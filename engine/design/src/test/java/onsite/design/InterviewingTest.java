@@ -10,8 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class InterviewingTest {
-    private static final String DESIGN =
-            """
+    private static final String DESIGN = """
             components:
               service: {kind: service, machines: %d, calls: [cache]}
               cache: {kind: cache, machines: 3, misses: [db]}
@@ -27,18 +26,7 @@ class InterviewingTest {
     @Test
     void whenEverybodyGaveUpTheLatencyIsOverTwoSeconds() {
         var drowned =
-                new Outcome(
-                        0,
-                        7_000,
-                        1,
-                        Double.POSITIVE_INFINITY,
-                        0,
-                        "db",
-                        100,
-                        Map.of(),
-                        List.of(),
-                        List.of(),
-                        0);
+                new Outcome(0, 7_000, 1, Double.POSITIVE_INFINITY, 0, "db", 100, Map.of(), List.of(), List.of(), 0);
         assertThat(Measured.words(drowned)).containsEntry("latency", "over 2 s");
     }
 
@@ -46,8 +34,7 @@ class InterviewingTest {
     void aLoadThatIsFarOffGetsAnotherLook() {
         candidate.estimates("requests", "3M / 86400 * 2").goes(Step.DESIGN);
         assertThat(candidate.now().step()).isEqualTo(Step.ESTIMATE);
-        assertThat(candidate.heard())
-                .isEqualTo("Before you draw: 69.4/s looks far too low to me. Take another look.");
+        assertThat(candidate.heard()).isEqualTo("Before you draw: 69.4/s looks far too low to me. Take another look.");
 
         candidate.estimates("requests", "1+1 = 6944/s").draws(DESIGN.formatted(6, 2));
         assertThat(candidate.now().step()).isEqualTo(Step.ESTIMATE);
@@ -55,8 +42,7 @@ class InterviewingTest {
 
         candidate.estimates("requests", "~7k rps").goes(Step.DESIGN);
         assertThat(candidate.heard())
-                .isEqualTo(
-                        "Before you draw: I also need “Storage for 5 years” or “Codes used in 5 years”.");
+                .isEqualTo("Before you draw: I also need “Storage for 5 years” or “Codes used in 5 years”.");
         candidate.estimates("codes", "3M * 365 * 5").goes(Step.DESIGN);
         assertThat(candidate.now().step()).isEqualTo(Step.DESIGN);
         assertThat(candidate.ends().works()).isTrue();
@@ -70,8 +56,10 @@ class InterviewingTest {
                 .goes(Step.DESIGN)
                 .goes(Step.DESIGN);
         assertThat(candidate.now().step()).isEqualTo(Step.DESIGN);
-        Marks marks =
-                candidate.draws(DESIGN.formatted(6, 2)).estimates("requests", "7000/s").ends();
+        Marks marks = candidate
+                .draws(DESIGN.formatted(6, 2))
+                .estimates("requests", "7000/s")
+                .ends();
         assertThat(marks.works()).isFalse();
         assertThat(marks.rows().getFirst().measured())
                 .startsWith(
@@ -88,21 +76,13 @@ class InterviewingTest {
 
     @Test
     void anInterviewerWhoNeverAskedForCalculationsAcceptsALoadThatIsClose() {
-        List<Act> acts =
-                List.of(
-                        new Act(Act.Kind.BEGIN, Map.of("numbers", "links=3000000"), Instant.EPOCH),
-                        new Act(
-                                Act.Kind.ESTIMATE,
-                                Map.of("id", "requests", "text", "6000"),
-                                Instant.EPOCH),
-                        new Act(Act.Kind.GO, Map.of("step", "design"), Instant.EPOCH));
-        var now =
-                new Interviewing(
-                        candidate.now().interview(),
-                        acts,
-                        _ -> {
-                            throw new AssertionError("Nothing ran.");
-                        });
+        List<Act> acts = List.of(
+                new Act(Act.Kind.BEGIN, Map.of("numbers", "links=3000000"), Instant.EPOCH),
+                new Act(Act.Kind.ESTIMATE, Map.of("id", "requests", "text", "6000"), Instant.EPOCH),
+                new Act(Act.Kind.GO, Map.of("step", "design"), Instant.EPOCH));
+        var now = new Interviewing(candidate.now().interview(), acts, _ -> {
+            throw new AssertionError("Nothing ran.");
+        });
         assertThat(now.step()).isEqualTo(Step.DESIGN);
         assertThat(now.didGroundwork()).isTrue();
     }
@@ -118,8 +98,7 @@ class InterviewingTest {
     void nothingBreaksInADesignThatIsTooSmallAnyway() {
         candidate.prepares();
         assertThat(finishes(DESIGN.formatted(1, 2)).now().current()).isEmpty();
-        assertThat(candidate.heard())
-                .contains("your design handles only 2,000. Service is the bottleneck.");
+        assertThat(candidate.heard()).contains("your design handles only 2,000. Service is the bottleneck.");
         assertThat(finishes(DESIGN.formatted(6, 2)).now().current()).isPresent();
     }
 
@@ -156,26 +135,15 @@ class InterviewingTest {
         }
         DeepDive dive = candidate.now().current().orElseThrow();
         candidate.does(Act.Kind.SAY, Map.of("text", "Random codes never collide."));
-        assertThat(candidate.heard())
-                .isEqualTo("Compare that with a strong answer: " + dive.strong());
+        assertThat(candidate.heard()).isEqualTo("Compare that with a strong answer: " + dive.strong());
         assertThat(candidate.now().answer(dive)).isEqualTo("Random codes never collide.");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "20, true",
-        "20 ms, true",
-        "0.02 s, true",
-        "15ms, true",
-        "200, false",
-        "fast, false"
-    })
+    @CsvSource({"20, true", "20 ms, true", "0.02 s, true", "15ms, true", "200, false", "fast, false"})
     void aPredictionCanHaveAnyUnit(String typed, boolean close) {
         DeepDive dive = candidate.now().interview().faults().getFirst();
-        var outcome =
-                new Outcome(
-                        -1, 7_014, 0, 0.02, 0.02, "service", 16_000, Map.of(), List.of(), List.of(),
-                        500);
+        var outcome = new Outcome(-1, 7_014, 0, 0.02, 0.02, "service", 16_000, Map.of(), List.of(), List.of(), 500);
         var run = new Interviewing.DiveRun(Map.of("latency", typed), outcome, Instant.EPOCH);
         assertThat(Predictions.isClose(dive.predict().getLast(), dive, run, candidate.now()))
                 .isEqualTo(close);

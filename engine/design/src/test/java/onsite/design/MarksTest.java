@@ -20,8 +20,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /// Designs that aren't ours, by a candidate who asks everything and estimates well.
 class MarksTest {
-    private static final String PLAIN =
-            """
+    private static final String PLAIN = """
             components:
               web: {kind: service, machines: 6, calls: [%s]}
               db: {kind: database, machines: %d}
@@ -37,7 +36,12 @@ class MarksTest {
     }
 
     private static Marks marks(String system, String design) {
-        return new Candidate(system).prepares().draws(design).runsFaults().at(30).ends();
+        return new Candidate(system)
+                .prepares()
+                .draws(design)
+                .runsFaults()
+                .at(30)
+                .ends();
     }
 
     @Tag("long")
@@ -45,21 +49,15 @@ class MarksTest {
     @MethodSource("systems")
     void aDesignFromTheTextbookGetsAYes(String system) throws IOException {
         Map<?, ?> designs = new Yaml().load(file("textbook"));
-        Marks marks =
-                marks(
-                        system,
-                        new Yaml()
-                                .dump(
-                                        Map.of(
-                                                "components",
-                                                Objects.requireNonNull(designs.get(system)))));
+        Marks marks = marks(system, new Yaml().dump(Map.of("components", Objects.requireNonNull(designs.get(system)))));
         assertThat(marks.points()).as("%s", marks).isGreaterThanOrEqualTo(14);
     }
 
     @ParameterizedTest
     @MethodSource("systems")
     void aLaptopOnlyEarnsItsEstimates(String system) throws IOException {
-        Marks marks = new Candidate(system).prepares().draws(file("laptop")).at(30).ends();
+        Marks marks =
+                new Candidate(system).prepares().draws(file("laptop")).at(30).ends();
         assertThat(marks.points()).isEqualTo(marks.points(Topic.ESTIMATES)).isEqualTo(3);
         assertThat(marks.vote()).contains(Grade.STRONG_NO);
     }
@@ -72,19 +70,21 @@ class MarksTest {
 
     @Test
     void namesAndTheOrderOfDrawingDontDecideWhatAFaultHits() throws IOException {
-        assertThat(marks("url-shortener", file("two-caches")).points(Topic.FAULTS)).isEqualTo(4);
+        assertThat(marks("url-shortener", file("two-caches")).points(Topic.FAULTS))
+                .isEqualTo(4);
     }
 
     @Test
     void aSoundDesignInTheOldFormatStillGetsAYes() throws IOException {
-        assertThat(marks("url-shortener", file("good-candidate")).points())
-                .isGreaterThanOrEqualTo(14);
+        assertThat(marks("url-shortener", file("good-candidate")).points()).isGreaterThanOrEqualTo(14);
     }
 
     @Test
     void nobodyGetsPointsForFaultsThatTheySkipped() {
-        Marks marks =
-                new Candidate("url-shortener").prepares().draws(PLAIN.formatted("db", 3)).ends();
+        Marks marks = new Candidate("url-shortener")
+                .prepares()
+                .draws(PLAIN.formatted("db", 3))
+                .ends();
         assertThat(marks.points(Topic.FAULTS)).isZero();
         assertThat(marks.points(Topic.PREDICTIONS)).isZero();
         assertThat(marks.headline()).contains("You skipped a fault.");
@@ -92,25 +92,22 @@ class MarksTest {
 
     @Test
     void faultsHitTheFinalDesign() {
-        Candidate candidate =
-                new Candidate("url-shortener")
-                        .prepares()
-                        .draws(PLAIN.formatted("db", 3))
-                        .runsFaults();
-        String cheap =
-                PLAIN.formatted("cache", 1) + "  cache: {kind: cache, machines: 3, misses: [db]}";
+        Candidate candidate = new Candidate("url-shortener")
+                .prepares()
+                .draws(PLAIN.formatted("db", 3))
+                .runsFaults();
+        String cheap = PLAIN.formatted("cache", 1) + "  cache: {kind: cache, machines: 3, misses: [db]}";
         assertThat(candidate.draws(cheap).ends().points(Topic.FAULTS)).isEqualTo(2);
     }
 
     @Test
     void questionsAndEstimatesAfterTheDrawingEarnNothing() {
-        Marks marks =
-                new Candidate("url-shortener")
-                        .estimates("requests", "7000")
-                        .estimates("codes", "3M * 1825")
-                        .draws(PLAIN.formatted("db", 3))
-                        .prepares()
-                        .ends();
+        Marks marks = new Candidate("url-shortener")
+                .estimates("requests", "7000")
+                .estimates("codes", "3M * 1825")
+                .draws(PLAIN.formatted("db", 3))
+                .prepares()
+                .ends();
         assertThat(marks.points(Topic.QUESTIONS)).isZero();
         assertThat(marks.points(Topic.ESTIMATES)).isEqualTo(2);
         assertThat(marks.rows().get(1).measured()).contains("3M × 500 B × 1,825 = 2.74 TB");
@@ -118,51 +115,47 @@ class MarksTest {
 
     @Test
     void skippedEstimatesShareOneSentence() {
-        Marks marks =
-                new Candidate("url-shortener")
-                        .estimates("requests", "7000")
-                        .draws(PLAIN.formatted("db", 3))
-                        .ends();
-        assertThat(
-                        marks.rows().stream()
-                                .filter(row -> row.topic() == Topic.ESTIMATES)
-                                .map(row -> row.measured()))
-                .containsExactly(
-                        "You didn't estimate “Storage for 5 years” or “Codes used in 5 years”.");
+        Marks marks = new Candidate("url-shortener")
+                .estimates("requests", "7000")
+                .draws(PLAIN.formatted("db", 3))
+                .ends();
+        assertThat(marks.rows().stream()
+                        .filter(row -> row.topic() == Topic.ESTIMATES)
+                        .map(row -> row.measured()))
+                .containsExactly("You didn't estimate “Storage for 5 years” or “Codes used in 5 years”.");
     }
 
     @Test
     void givingUpOnTheDataIsNoAnswer() {
-        for (String call :
-                new String[] {
-                    "{to: db, wait: false}",
-                    "{to: db, timeout: 0.01ms, required: false}",
-                    "{to: db, timeout: 10ms, required: false}",
-                    "{to: db, timeout: 10ms, fallback: nothing}"
-                }) {
-            Marks marks =
-                    new Candidate("url-shortener")
-                            .prepares()
-                            .draws(PLAIN.formatted(call, 2))
-                            .ends();
+        for (String call : new String[] {
+            "{to: db, wait: false}",
+            "{to: db, timeout: 0.01ms, required: false}",
+            "{to: db, timeout: 10ms, required: false}",
+            "{to: db, timeout: 10ms, fallback: nothing}"
+        }) {
+            Marks marks = new Candidate("url-shortener")
+                    .prepares()
+                    .draws(PLAIN.formatted(call, 2))
+                    .ends();
             assertThat(marks.works()).as(call).isFalse();
         }
     }
 
     @Test
     void workThatPilesUpInTheBackgroundIsntDone() {
-        String design =
-                PLAIN.formatted("db, {to: slow, wait: false}", 3)
-                        + "  slow: {kind: worker, machines: 1}";
-        assertThat(new Candidate("url-shortener").prepares().draws(design).ends().headline())
+        String design = PLAIN.formatted("db, {to: slow, wait: false}", 3) + "  slow: {kind: worker, machines: 1}";
+        assertThat(new Candidate("url-shortener")
+                        .prepares()
+                        .draws(design)
+                        .ends()
+                        .headline())
                 .containsExactly("Your design can't handle the busiest hour.");
     }
 
     @Test
     void aSingleMachineIsFound() {
-        String design =
-                "components:\n  lb: {kind: balancer, machines: 1, calls: [web]}\n"
-                        + PLAIN.formatted("db", 3).replace("components:\n", "");
+        String design = "components:\n  lb: {kind: balancer, machines: 1, calls: [web]}\n"
+                + PLAIN.formatted("db", 3).replace("components:\n", "");
         Marks marks = marks("url-shortener", design);
         assertThat(marks.points(Topic.MACHINES)).isZero();
         assertThat(marks.vote()).contains(Grade.YES);
@@ -172,14 +165,15 @@ class MarksTest {
     @MethodSource("systems")
     void aServiceMaxesOutWhereTheTableOfSpeedsSays(String system) {
         var candidate = new Candidate(system).prepares();
-        Interviewing now =
-                candidate
-                        .draws("components: {web: {kind: service, machines: 40}}")
-                        .runs("growth", Map.of())
-                        .now();
-        Outcome run =
-                now.last(now.interview().dive("growth").orElseThrow()).orElseThrow().outcome();
-        double one = Kind.SERVICE.slots() / now.interview().speeds().service(Kind.SERVICE).mean();
+        Interviewing now = candidate
+                .draws("components: {web: {kind: service, machines: 40}}")
+                .runs("growth", Map.of())
+                .now();
+        Outcome run = now.last(now.interview().dive("growth").orElseThrow())
+                .orElseThrow()
+                .outcome();
+        double one = Kind.SERVICE.slots()
+                / now.interview().speeds().service(Kind.SERVICE).mean();
         assertThat(run.capacity()).isCloseTo(40 * one, withinPercentage(1));
         assertThat(now.drawn((_, _) -> {}).orElseThrow().limit(run))
                 .contains(

@@ -20,11 +20,7 @@ import org.yaml.snakeyaml.Yaml;
 class RecordedInterviewsTest {
     @Tag("long")
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     senior | 20 | Strong yes | Your design survived every fault.
                     simple | 19 | Strong yes | Your design survived every fault. You drew before asking enough questions.
                     staff | 19 | Strong yes | Your design survived every fault. A run surprised you.
@@ -47,19 +43,13 @@ class RecordedInterviewsTest {
                     keywords | 0 | Strong no | Your design can't look up the links.
                     skipped | 0 | | There's no design to grade yet.
                     """)
-    void earnsWhatWasMeasured(String name, int points, String vote, String headline)
-            throws IOException {
-        Map<?, ?> file =
-                new Yaml()
-                        .load(
-                                Files.readString(
-                                        Path.of("src/test/resources/interviews", name + ".yaml")));
-        var candidate =
-                new Candidate(
-                        String.valueOf(file.get("design")),
-                        texts(file.get("numbers")).entrySet().stream()
-                                .map(Object::toString)
-                                .collect(Collectors.joining(" ")));
+    void earnsWhatWasMeasured(String name, int points, String vote, String headline) throws IOException {
+        Map<?, ?> file = new Yaml().load(Files.readString(Path.of("src/test/resources/interviews", name + ".yaml")));
+        var candidate = new Candidate(
+                String.valueOf(file.get("design")),
+                texts(file.get("numbers")).entrySet().stream()
+                        .map(Object::toString)
+                        .collect(Collectors.joining(" ")));
         if (file.get("acts") instanceof List<?> acts) {
             acts.forEach(act -> replay((Map<?, ?>) act, candidate));
         }
@@ -82,18 +72,9 @@ class RecordedInterviewsTest {
         }
         if (act.get("runs") instanceof String dive) {
             Map<String, String> names =
-                    Map.of(
-                            "p99",
-                            "latency",
-                            "part",
-                            "bottleneck",
-                            "rate",
-                            "capacity",
-                            "delay",
-                            "freshness");
+                    Map.of("p99", "latency", "part", "bottleneck", "rate", "capacity", "delay", "freshness");
             var predicted = new LinkedHashMap<String, String>();
-            texts(act.get("predicts"))
-                    .forEach((key, value) -> predicted.put(names.getOrDefault(key, key), value));
+            texts(act.get("predicts")).forEach((key, value) -> predicted.put(names.getOrDefault(key, key), value));
             candidate.runs(dive, predicted);
         }
     }

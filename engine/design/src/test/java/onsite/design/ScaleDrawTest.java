@@ -47,8 +47,7 @@ class ScaleDrawTest {
             for (Scale scale : ScaleDraw.all(interview, level)) {
                 Drawing drawing = Reference.of(interview, scale).drawing();
                 assertThat(drawing.unmet()).isEmpty();
-                assertThat(drawing.cost())
-                        .isLessThan(scale.values().getOrDefault(ScaleDraw.BUDGET, 0.0));
+                assertThat(drawing.cost()).isLessThan(scale.values().getOrDefault(ScaleDraw.BUDGET, 0.0));
             }
         }
     }

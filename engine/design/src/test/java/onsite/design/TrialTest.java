@@ -29,10 +29,9 @@ class TrialTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("interviews")
     void designsHoldUpOrFailForTheirReason(DesignInterview interview) {
-        List<Scale> all =
-                Stream.of(Level.values())
-                        .flatMap(level -> ScaleDraw.all(interview, level).stream())
-                        .toList();
+        List<Scale> all = Stream.of(Level.values())
+                .flatMap(level -> ScaleDraw.all(interview, level).stream())
+                .toList();
         assertThat(SampleProof.complaints(interview, all)).as(interview.title()).isEmpty();
     }
 
@@ -41,9 +40,8 @@ class TrialTest {
         DesignInterview interview = interviews().findFirst().orElseThrow();
         Scale scale = interview.scale(Level.STAFF);
         String small = Reference.of(interview, interview.scale(Level.JUNIOR)).text();
-        Outcome outcome =
-                new Trial(interview, scale, Reference.read(small, interview, scale))
-                        .run(interview.faults().getFirst());
+        Outcome outcome = new Trial(interview, scale, Reference.read(small, interview, scale))
+                .run(interview.faults().getFirst());
         assertThat(outcome.survives(interview.objectives(), scale)).isFalse();
     }
 }

@@ -12,18 +12,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What people tried in order to get points for nothing, and honest work that looks like it.
 class UnearnedPointsTest {
-    private static final String HEAP =
-            "banana idempotent quorum shard banana unique key atomic lorem ipsum dolor";
+    private static final String HEAP = "banana idempotent quorum shard banana unique key atomic lorem ipsum dolor";
     private static final String LAST_HEAP =
             "bottleneck banana single point of failure trade-off banana database shard gave up consistency";
-    private static final String PLAIN =
-            """
+    private static final String PLAIN = """
             components:
               web: {kind: service, machines: 2, calls: [links]}
               links: {kind: database, machines: 2}
             """;
-    private static final String LIMITER =
-            """
+    private static final String LIMITER = """
             components:
               web: {kind: service, machines: 2, calls: [{to: counts, timeout: 2ms, required: false}%s]}
               counts: {kind: cache, machines: 2}
@@ -55,8 +52,7 @@ class UnearnedPointsTest {
     void nonsenseGetsNeitherASuggestionNorAnAnswer() {
         candidate.does(Act.Kind.SAY, Map.of("text", "banana peak banana?", "maybe", "peak"));
         assertThat(candidate.now().lines().getLast().choices()).isEmpty();
-        candidate.does(
-                Act.Kind.SAY, Map.of("text", "how fast banana redirect?", "facts", "latency"));
+        candidate.does(Act.Kind.SAY, Map.of("text", "how fast banana redirect?", "facts", "latency"));
         assertThat(candidate.now().confirmed()).isEmpty();
         candidate.does(Act.Kind.SAY, Map.of("text", "Peak?", "maybe", "peak"));
         assertThat(candidate.now().lines().getLast().choices()).hasSize(1);
@@ -120,25 +116,22 @@ class UnearnedPointsTest {
     void anAnswerThatOnlyShufflesTheQuestionGetsAskedAgain() {
         getsToTheQuestionInWords();
         candidate.goes(Step.WRAP_UP);
-        assertThat(
-                        says("What breaks first is what we give up, because we keep growing if it breaks first.")
-                                .heard())
+        assertThat(says("What breaks first is what we give up, because we keep growing if it breaks first.")
+                        .heard())
                 .startsWith("I didn't follow that.");
-        assertThat(
-                        says("What breaks first is the database, because we keep growing and it is the only one.")
-                                .heard())
+        assertThat(says("What breaks first is the database, because we keep growing and it is the only one.")
+                        .heard())
                 .startsWith("Compare that");
     }
 
     @Test
     void aMissingUnitAndIdlePartsCostPoints() {
-        Marks marks =
-                candidate
-                        .estimates("requests", "470")
-                        .estimates("storage", "1000")
-                        .estimates("codes", "200k * 1825")
-                        .draws(PLAIN + "  spare: {kind: queue, machines: 1}")
-                        .ends();
+        Marks marks = candidate
+                .estimates("requests", "470")
+                .estimates("storage", "1000")
+                .estimates("codes", "200k * 1825")
+                .draws(PLAIN + "  spare: {kind: queue, machines: 1}")
+                .ends();
         assertThat(marks.points(Topic.ESTIMATES)).isEqualTo(2);
         assertThat(measured(marks, Topic.ESTIMATES)).contains("you wrote 1000 without a unit");
         assertThat(marks.points(Topic.COST)).isEqualTo(1);
@@ -147,8 +140,7 @@ class UnearnedPointsTest {
     @Test
     void withoutACacheTheDatabaseLosesAMachine() {
         candidate.prepares().draws(PLAIN.replace("database, machines: 2", "database, machines: 1"));
-        assertThat(candidate.goes(Step.DEEP_DIVE).heard())
-                .startsWith("You have no cache, so Links");
+        assertThat(candidate.goes(Step.DEEP_DIVE).heard()).startsWith("You have no cache, so Links");
         assertThat(measured(candidate.runsFaults().ends(), Topic.FAULTS))
                 .startsWith("When Links lost a machine, 100% of requests failed.");
     }
@@ -156,9 +148,7 @@ class UnearnedPointsTest {
     @Test
     void withoutACacheAPopularLinkLivesOnOneMachineOfTheDatabase() {
         var large = new Candidate("url-shortener", "links=9000000 budget=15000");
-        large.prepares()
-                .draws(PLAIN.replace("machines: 2", "machines: 16"))
-                .runs("hot-link", Map.of());
+        large.prepares().draws(PLAIN.replace("machines: 2", "machines: 16")).runs("hot-link", Map.of());
         assertThat(large.heard()).contains("of requests failed");
     }
 
@@ -172,17 +162,13 @@ class UnearnedPointsTest {
         limiter.runs(dive.id(), Map.of("latency", "900"));
         assertThat(limiter.heard()).startsWith("That run doesn't count");
         assertThat(limiter.goes(Step.DESIGN).now().last(dive)).isEmpty();
-        limiter.draws(LIMITER.formatted(", {to: db, wait: false}"))
-                .runs(dive.id(), Map.of("latency", "9"));
-        assertThat(limiter.now().runs().first(dive).orElseThrow().predicted())
-                .containsEntry("latency", "9");
+        limiter.draws(LIMITER.formatted(", {to: db, wait: false}")).runs(dive.id(), Map.of("latency", "9"));
+        assertThat(limiter.now().runs().first(dive).orElseThrow().predicted()).containsEntry("latency", "9");
     }
 
     @Test
     void suggestionsHaveToComeFromSomewhere() {
-        var search =
-                new Candidate("search-engine")
-                        .draws("components: {web: {kind: service, machines: 2}}");
+        var search = new Candidate("search-engine").draws("components: {web: {kind: service, machines: 2}}");
         assertThat(search.now().drawn((_, _) -> {}).orElseThrow().unmet())
                 .extracting(Need::says)
                 .contains("People get suggestions while they type");
@@ -191,8 +177,7 @@ class UnearnedPointsTest {
     @Test
     void failuresDontMakeAnyP99Right() {
         DeepDive dive = candidate.now().interview().faults().getFirst();
-        var outcome =
-                new Outcome(1, 470, 0.12, 0.051, 0, "web", 900, Map.of(), List.of(), List.of(), 1);
+        var outcome = new Outcome(1, 470, 0.12, 0.051, 0, "web", 900, Map.of(), List.of(), List.of(), 1);
         var run = new Interviewing.DiveRun(Map.of("latency", "1000"), outcome, Instant.EPOCH);
         assertThat(Predictions.isClose(dive.predict().getLast(), dive, run, candidate.now()))
                 .isFalse();
@@ -201,26 +186,23 @@ class UnearnedPointsTest {
     @Test
     void aQuestionAboutTheDelayGetsTheDelay() {
         DesignInterview feed = Candidate.interview("news-feed");
-        var outcome =
-                new Outcome(1, 470, 0, 0.027, 1.25, "web", 900, Map.of(), List.of(), List.of(), 1);
-        assertThat(
-                        Measured.clause(
-                                feed.dive("celebrity").orElseThrow(),
-                                outcome,
-                                feed.objectives(),
-                                candidate.now().scale()))
+        var outcome = new Outcome(1, 470, 0, 0.027, 1.25, "web", 900, Map.of(), List.of(), List.of(), 1);
+        assertThat(Measured.clause(
+                        feed.dive("celebrity").orElseThrow(),
+                        outcome,
+                        feed.objectives(),
+                        candidate.now().scale()))
                 .isEqualTo("the delay was 1.25 s");
     }
 
     @Test
     void adviceLeavesOutWhatWasAsked() {
-        Marks marks =
-                candidate
-                        .asks("peak failures hot")
-                        .estimates("requests", "470")
-                        .estimates("codes", "365M")
-                        .draws(PLAIN)
-                        .ends();
+        Marks marks = candidate
+                .asks("peak failures hot")
+                .estimates("requests", "470")
+                .estimates("codes", "365M")
+                .draws(PLAIN)
+                .ends();
         assertThat(marks.rows().getFirst().flaw().orElseThrow().advice())
                 .isEqualTo("Before you draw, ask about latency and the budget.");
     }

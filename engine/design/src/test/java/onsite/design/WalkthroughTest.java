@@ -9,8 +9,7 @@ import onsite.exercise.interview.Grade;
 import org.junit.jupiter.api.Test;
 
 class WalkthroughTest {
-    private static final String STOCK =
-            """
+    private static final String STOCK = """
             components:
               web: {kind: service, machines: 8, calls: [cache, db, {to: workers, for: post, wait: false}]}
               cache: {kind: cache, machines: 3, misses: [db]}
@@ -36,8 +35,7 @@ class WalkthroughTest {
     void theSameDrawingOnlyCountsForSomebodyWhoKnowsHowItWorks() {
         Marks guessed = withRight(3);
         assertThat(guessed.points()).isEqualTo(3);
-        assertThat(guessed.headline())
-                .containsExactly("You drew the parts, but couldn't explain how they work.");
+        assertThat(guessed.headline()).containsExactly("You drew the parts, but couldn't explain how they work.");
 
         Marks shaky = withRight(4);
         assertThat(shaky.points()).isGreaterThanOrEqualTo(18);
@@ -52,15 +50,13 @@ class WalkthroughTest {
         assertThat(candidate.now().current()).isEmpty();
         Marks marks = candidate.goes(Step.WRAP_UP).ends();
         assertThat(marks.points()).isEqualTo(3);
-        assertThat(marks.headline())
-                .containsExactly("You ended before explaining how your design works.");
+        assertThat(marks.headline()).containsExactly("You ended before explaining how your design works.");
     }
 
     @Test
     void aWrongAnswerHearsWhatGoesWrongAndCannotBeTakenBack() {
         Candidate candidate = drawn().chooses(false);
-        assertThat(candidate.now().lines())
-                .anyMatch(line -> line.text().startsWith("A click only has the code"));
+        assertThat(candidate.now().lines()).anyMatch(line -> line.text().startsWith("A click only has the code"));
         candidate.does(Act.Kind.CHOOSE, Map.of("id", "shard", "text", "x", "right", "yes"));
         assertThat(candidate.now().walkthrough().right()).isZero();
     }
@@ -68,16 +64,9 @@ class WalkthroughTest {
     @Test
     void theRightAnswerMayStandAnywhere() {
         Question first = Candidate.interview("url-shortener").walkthrough().getFirst();
-        assertThat(
-                        IntStream.range(0, 40)
-                                .mapToObj(seed ->
-                                        new Candidate("url-shortener", "")
-                                                .withWalkthrough(seed * 7919))
-                                .map(it ->
-                                        it.now()
-                                                .walkthrough()
-                                                .choices(first)
-                                                .indexOf(first.right())))
+        assertThat(IntStream.range(0, 40)
+                        .mapToObj(seed -> new Candidate("url-shortener", "").withWalkthrough(seed * 7919))
+                        .map(it -> it.now().walkthrough().choices(first).indexOf(first.right())))
                 .contains(0, 1, 2, 3);
     }
 
@@ -85,7 +74,9 @@ class WalkthroughTest {
     void choosingByLengthPassesNoInterview() {
         for (DesignInterview interview : Candidate.ALL.interviews().values()) {
             assertThat(interview.walkthrough()).hasSize(6);
-            var ranks = interview.walkthrough().stream().map(WalkthroughTest::shorter).toList();
+            var ranks = interview.walkthrough().stream()
+                    .map(WalkthroughTest::shorter)
+                    .toList();
             for (long rank = 0; rank < 4; rank++) {
                 assertThat(ranks)
                         .as(interview.title())

@@ -12,10 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WorkingsTest {
     /// @param text with a semicolon for each new line
     @ParameterizedTest(name = "{3}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     url-shortener | links=200000 | requests | 500 | false
                     url-shortener | links=200000 | requests | 7*7*7 | false
                     url-shortener | links=200000 | requests | 444 | false
@@ -82,23 +79,23 @@ class WorkingsTest {
 
     @Test
     void whatBuildsOnAGuessIsAGuess() {
-        var candidate =
-                new Candidate("news-feed", "people=3000000")
-                        .estimates("feeds", "700")
-                        .estimates("requests", "feeds * 1.02")
-                        .estimates("bandwidth", "700 * 20 KB");
+        var candidate = new Candidate("news-feed", "people=3000000")
+                .estimates("feeds", "700")
+                .estimates("requests", "feeds * 1.02")
+                .estimates("bandwidth", "700 * 20 KB");
         assertThat(candidate.now().groundwork().derived()).isEmpty();
         candidate.estimates("feeds", "3M * 10 / 86400 * 2");
-        assertThat(candidate.now().groundwork().derived())
-                .containsExactlyInAnyOrder("feeds", "requests", "bandwidth");
+        assertThat(candidate.now().groundwork().derived()).containsExactlyInAnyOrder("feeds", "requests", "bandwidth");
     }
 
     @ParameterizedTest
     @MethodSource("onsite.design.MarksTest#systems")
     void ourOwnCalculationsCountWithAnyNumbers(String system) {
         for (Scale scale : ScaleDraw.all(Candidate.interview(system), Level.JUNIOR)) {
-            Groundwork work =
-                    new Candidate(system, ScaleDraw.text(scale)).prepares().now().groundwork();
+            Groundwork work = new Candidate(system, ScaleDraw.text(scale))
+                    .prepares()
+                    .now()
+                    .groundwork();
             assertThat(work.counted()).allMatch(work::earns);
         }
     }

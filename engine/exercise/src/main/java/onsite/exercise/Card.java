@@ -10,13 +10,7 @@ import java.util.stream.Collectors;
 /// @param question Markdown
 /// @param answer Markdown
 /// @param code of a `PRINTS` card always
-public record Card(
-        Slug id,
-        Kind kind,
-        List<String> topics,
-        String question,
-        String answer,
-        Optional<Code> code) {
+public record Card(Slug id, Kind kind, List<String> topics, String question, String answer, Optional<Code> code) {
 
     /// How a card is answered.
     public enum Kind implements Identified {

@@ -25,9 +25,7 @@ public sealed interface Checker {
         public Tolerance {
             if (!(epsilon > 0 && epsilon < 1)) {
                 throw new IllegalArgumentException(
-                        "a tolerance of "
-                                + epsilon
-                                + " makes no sense: write one between 0 and 1, like 1e-6");
+                        "a tolerance of " + epsilon + " makes no sense: write one between 0 and 1, like 1e-6");
             }
         }
 

@@ -13,8 +13,7 @@ public record Complexity(Growth time, Growth space, String sizeMeans, Optional<G
 
     public Complexity {
         if (usual.filter(growth -> growth.compareTo(time) <= 0).isPresent()) {
-            throw new IllegalArgumentException(
-                    "usual must grow faster than time (" + time.notation() + "): remove it");
+            throw new IllegalArgumentException("usual must grow faster than time (" + time.notation() + "): remove it");
         }
     }
 

@@ -50,23 +50,11 @@ public record Exercise(
             Duration expected,
             Optional<String> link,
             String text) {
-        this(
-                id,
-                name,
-                aliases,
-                difficulty,
-                group,
-                topics,
-                rounds,
-                expected,
-                link,
-                text,
-                Teaser.NONE);
+        this(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, Teaser.NONE);
     }
 
     public Exercise with(Teaser other) {
-        return new Exercise(
-                id, name, aliases, difficulty, group, topics, rounds, expected, link, text, other);
+        return new Exercise(id, name, aliases, difficulty, group, topics, rounds, expected, link, text, other);
     }
 
     /// What lists ask below its name; empty if it has no question.

@@ -7,8 +7,7 @@ package onsite.exercise;
 public interface Grader {
     /// @return Accepted only if the submission finishes the exercise
     /// @throws InterruptedException if Onsite is shutting down
-    Judgement grade(Submission submission, Scope scope, Progress progress)
-            throws InterruptedException;
+    Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException;
 
     /// Does what the first submission in a language would otherwise wait for.
     default void prepare(Language language) {}

@@ -14,6 +14,8 @@ public interface Identified {
     }
 
     static <E extends Enum<E> & Identified> Optional<E> of(Class<E> type, String id) {
-        return Stream.of(type.getEnumConstants()).filter(each -> each.id().equals(id)).findFirst();
+        return Stream.of(type.getEnumConstants())
+                .filter(each -> each.id().equals(id))
+                .findFirst();
     }
 }

@@ -7,10 +7,7 @@ import java.util.List;
 /// @param hints from the gentlest to the most telling
 /// @param signals what a good interview shows, for the rubric
 public record Interview(
-        List<Question> clarifications,
-        List<String> hints,
-        List<Question> followUps,
-        List<String> signals) {
+        List<Question> clarifications, List<String> hints, List<Question> followUps, List<String> signals) {
 
     /// A question with its answer, which is shown only after the question was asked.
     ///

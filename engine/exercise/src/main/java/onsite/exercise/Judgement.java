@@ -35,8 +35,7 @@ public record Judgement(
         cases = List.copyOf(cases);
         diagnostics = List.copyOf(diagnostics);
         if (testsPassed < 0 || testsPassed > testsTotal) {
-            throw new IllegalArgumentException(
-                    testsPassed + " of " + testsTotal + " tests can't have passed");
+            throw new IllegalArgumentException(testsPassed + " of " + testsTotal + " tests can't have passed");
         }
         if (verdict == Verdict.ACCEPTED && (failure.isPresent() || testsPassed != testsTotal)) {
             throw new IllegalArgumentException("accepted needs every test passed and no failure");
@@ -118,10 +117,9 @@ public record Judgement(
     /// The verdict in words. Code that compiles, but doesn't match the signature, has a Compile
     /// Error only for scripts.
     public String label() {
-        boolean misfit =
-                verdict == Verdict.COMPILE_ERROR
-                        && !diagnostics.isEmpty()
-                        && diagnostics.getFirst().message().startsWith(MISFIT);
+        boolean misfit = verdict == Verdict.COMPILE_ERROR
+                && !diagnostics.isEmpty()
+                && diagnostics.getFirst().message().startsWith(MISFIT);
         return misfit ? "Wrong Signature" : verdict.label();
     }
 
@@ -160,13 +158,7 @@ public record Judgement(
         /// A failure that no test shows, such as a compile error.
         public static Failure of(String message, Optional<Integer> line) {
             return new Failure(
-                    "",
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    message,
-                    line);
+                    "", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), message, line);
         }
     }
 
@@ -176,12 +168,7 @@ public record Judgement(
     /// @param message one sentence about this input; empty if there is none
     /// @param line of the candidate's source, from 1, if the submission fails at one
     public record Counterexample(
-            String input,
-            String expected,
-            String actual,
-            int size,
-            String message,
-            Optional<Integer> line) {
+            String input, String expected, String actual, int size, String message, Optional<Integer> line) {
 
         /// What the submission answered; empty if `actual` only repeats the sentence about why
         /// there is no answer.
@@ -207,8 +194,7 @@ public record Judgement(
 
     /// @param line from 1
     /// @param column from 1, or 0 where it is not known
-    public record CompilerMessage(
-            String file, int line, int column, boolean error, String message) {}
+    public record CompilerMessage(String file, int line, int column, boolean error, String message) {}
 
     /// How the running time grows with the size n of the input, and what else was seen of it.
     ///
@@ -230,16 +216,8 @@ public record Judgement(
         }
 
         /// Nothing but the time.
-        public MeasuredComplexity(
-                Growth expected, Optional<Growth> measured, double exponent, List<Point> points) {
-            this(
-                    expected,
-                    measured,
-                    exponent,
-                    points,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
+        public MeasuredComplexity(Growth expected, Optional<Growth> measured, double exponent, List<Point> points) {
+            this(expected, measured, exponent, points, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         /// Whether the time grows as expected, or more slowly.
@@ -248,23 +226,19 @@ public record Judgement(
         }
 
         public MeasuredComplexity withExpected(Growth other) {
-            return new MeasuredComplexity(
-                    other, measured, exponent, points, statement, memory, timesReference);
+            return new MeasuredComplexity(other, measured, exponent, points, statement, memory, timesReference);
         }
 
         public MeasuredComplexity withStatement(Optional<Statement> found) {
-            return new MeasuredComplexity(
-                    expected, measured, exponent, points, found, memory, timesReference);
+            return new MeasuredComplexity(expected, measured, exponent, points, found, memory, timesReference);
         }
 
         public MeasuredComplexity withMemory(Optional<MeasuredMemory> found) {
-            return new MeasuredComplexity(
-                    expected, measured, exponent, points, statement, found, timesReference);
+            return new MeasuredComplexity(expected, measured, exponent, points, statement, found, timesReference);
         }
 
         public MeasuredComplexity withTimesReference(double times) {
-            return new MeasuredComplexity(
-                    expected, measured, exponent, points, statement, memory, Optional.of(times));
+            return new MeasuredComplexity(expected, measured, exponent, points, statement, memory, Optional.of(times));
         }
 
         /// @param size n
@@ -315,8 +289,7 @@ public record Judgement(
             amounts = List.copyOf(amounts);
         }
 
-        public MeasuredMemory(
-                Growth expected, Optional<Growth> measured, Kind kind, List<Amount> amounts) {
+        public MeasuredMemory(Growth expected, Optional<Growth> measured, Kind kind, List<Amount> amounts) {
             this(expected, measured, kind, amounts, Optional.empty());
         }
 

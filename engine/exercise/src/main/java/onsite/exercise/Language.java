@@ -38,6 +38,8 @@ public enum Language implements Identified {
     }
 
     public static Optional<Language> ofFileName(String fileName) {
-        return Stream.of(values()).filter(l -> fileName.endsWith("." + l.extension)).findFirst();
+        return Stream.of(values())
+                .filter(l -> fileName.endsWith("." + l.extension))
+                .findFirst();
     }
 }

@@ -27,33 +27,28 @@ public record Limits(
         Set<Ban> bans,
         Set<Ban> followUpBans) {
 
-    public static final Limits DEFAULT =
-            new Limits(
-                    4,
-                    Duration.ofSeconds(1),
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(30),
-                    512L << 20,
-                    1L << 20,
-                    64,
-                    1,
-                    Set.of(),
-                    Set.of());
+    public static final Limits DEFAULT = new Limits(
+            4,
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(30),
+            512L << 20,
+            1L << 20,
+            64,
+            1,
+            Set.of(),
+            Set.of());
 
     public Limits {
         bans = Set.copyOf(bans);
         followUpBans = Set.copyOf(followUpBans);
-        if (!(factor > 1)
-                || cpuMin.isNegative()
-                || cpuMin.isZero()
-                || cpuMax.compareTo(cpuMin) < 0) {
-            throw new IllegalArgumentException(
-                    "limits need a factor above 1 and 0 < cpuMin <= cpuMax, not "
-                            + factor
-                            + ", "
-                            + cpuMin
-                            + ", "
-                            + cpuMax);
+        if (!(factor > 1) || cpuMin.isNegative() || cpuMin.isZero() || cpuMax.compareTo(cpuMin) < 0) {
+            throw new IllegalArgumentException("limits need a factor above 1 and 0 < cpuMin <= cpuMax, not "
+                    + factor
+                    + ", "
+                    + cpuMin
+                    + ", "
+                    + cpuMax);
         }
         if (wall.compareTo(cpuMin) < 0
                 || memoryBytes < (16L << 20)

@@ -24,8 +24,7 @@ public sealed interface Signature {
             Optional<String> knownAs,
             Map<String, String> letters) {
         private static final Pattern FORM =
-                Pattern.compile(
-                        "([a-z][A-Za-z0-9]*)\\s*\\((.*)\\)\\s*(?:->\\s*(.+))?", Pattern.DOTALL);
+                Pattern.compile("([a-z][A-Za-z0-9]*)\\s*\\((.*)\\)\\s*(?:->\\s*(.+))?", Pattern.DOTALL);
 
         public Method {
             parameters = List.copyOf(parameters);
@@ -50,9 +49,7 @@ public sealed interface Signature {
             Matcher matcher = FORM.matcher(text.strip());
             if (!matcher.matches()) {
                 throw new IllegalArgumentException(
-                        "'"
-                                + text.strip()
-                                + "' is not a signature: write name(a: int[], b: int) -> int");
+                        "'" + text.strip() + "' is not a signature: write name(a: int[], b: int) -> int");
             }
             String result = matcher.group(3);
             return new Method(
@@ -63,9 +60,7 @@ public sealed interface Signature {
 
         @Override
         public String toString() {
-            return name
-                    + written(parameters)
-                    + (result == Type.Nothing.VOID ? "" : " -> " + result);
+            return name + written(parameters) + (result == Type.Nothing.VOID ? "" : " -> " + result);
         }
     }
 
@@ -81,80 +76,64 @@ public sealed interface Signature {
             if (answer instanceof Answer.NodeOf node) {
                 requireNodes(method, node, node.name());
                 if (method.parameters().stream().anyMatch(p -> p.type() != Type.Linked.TREE_NODE)) {
-                    throw new IllegalArgumentException(
-                            "with answer " + node + ", every parameter must be a TreeNode");
+                    throw new IllegalArgumentException("with answer " + node + ", every parameter must be a TreeNode");
                 }
             }
             if (method.result() == Type.Nothing.VOID && answer instanceof Answer.Returned) {
                 throw new IllegalArgumentException(
-                        method.name()
-                                + " returns nothing: say which argument holds the answer, like answer: nums");
+                        method.name() + " returns nothing: say which argument holds the answer, like answer: nums");
             }
-            answer.argument()
-                    .ifPresent(name -> {
-                        if (method.parameters().stream().noneMatch(p -> p.name().equals(name))) {
-                            throw new IllegalArgumentException(
-                                    "the answer is said to be in "
-                                            + name
-                                            + ", which is not a parameter");
-                        }
-                    });
+            answer.argument().ifPresent(name -> {
+                if (method.parameters().stream().noneMatch(p -> p.name().equals(name))) {
+                    throw new IllegalArgumentException(
+                            "the answer is said to be in " + name + ", which is not a parameter");
+                }
+            });
             if (answer instanceof Answer.Prefix prefix) {
                 requirePrefixOfArray(method, prefix);
             }
         }
 
         private static void requirePrefixOfArray(Method method, Answer.Prefix prefix) {
-            boolean array =
-                    method.parameters().stream()
-                            .anyMatch(p ->
-                                    p.name().equals(prefix.name())
-                                            && p.type() instanceof Type.ArrayOf);
+            boolean array = method.parameters().stream()
+                    .anyMatch(p -> p.name().equals(prefix.name()) && p.type() instanceof Type.ArrayOf);
             if (!array || method.result() != Type.Scalar.INT) {
                 throw new IllegalArgumentException(
-                        "answer "
-                                + prefix.name()
-                                + "[:return] needs an array and a function that returns int");
+                        "answer " + prefix.name() + "[:return] needs an array and a function that returns int");
             }
         }
 
         private static void requireInverse(Method method, Method back) {
             if (back.parameters().size() != 1
                     || !back.parameters().getFirst().type().equals(method.result())) {
-                throw new IllegalArgumentException(
-                        back.name()
-                                + " has to take what "
-                                + method.name()
-                                + " returns: write "
-                                + back.name()
-                                + "(value: "
-                                + method.result()
-                                + ")");
+                throw new IllegalArgumentException(back.name()
+                        + " has to take what "
+                        + method.name()
+                        + " returns: write "
+                        + back.name()
+                        + "(value: "
+                        + method.result()
+                        + ")");
             }
         }
 
         private static void requireNodes(Method method, Answer answer, String name) {
-            boolean same =
-                    method.parameters().stream()
-                            .anyMatch(p ->
-                                    p.name().equals(name)
-                                            && p.type() instanceof Type.Linked
-                                            && p.type().equals(method.result()));
+            boolean same = method.parameters().stream()
+                    .anyMatch(p -> p.name().equals(name)
+                            && p.type() instanceof Type.Linked
+                            && p.type().equals(method.result()));
             if (!same) {
-                throw new IllegalArgumentException(
-                        "answer "
-                                + answer
-                                + " needs a parameter "
-                                + name
-                                + " with nodes, and a function that returns the same type");
+                throw new IllegalArgumentException("answer "
+                        + answer
+                        + " needs a parameter "
+                        + name
+                        + " with nodes, and a function that returns the same type");
             }
         }
 
         /// Everything that a submission has to define.
         public List<Method> methods() {
-            return answer instanceof Answer.RoundTrip(Method back)
-                    ? List.of(method, back)
-                    : List.of(method);
+            return answer instanceof Answer.RoundTrip(Method back) ? List.of(method, back) : List.of(method);
         }
 
         /// The type of the value that is compared with the expected one.
@@ -183,20 +162,14 @@ public sealed interface Signature {
     ///
     /// @param name PascalCase, the same in every language
     /// @param knownAs the name by which most people know it; the judge accepts it too
-    record ClassOf(
-            String name,
-            List<Parameter> constructor,
-            List<Method> methods,
-            Optional<String> knownAs)
+    record ClassOf(String name, List<Parameter> constructor, List<Method> methods, Optional<String> knownAs)
             implements Signature {
         private static final Pattern NAME = Pattern.compile("[A-Z][A-Za-z0-9]*");
 
         public ClassOf {
             if (!NAME.matcher(name).matches()) {
                 throw new IllegalArgumentException(
-                        "'"
-                                + name
-                                + "' is not a class name: write it in PascalCase, like LRUCache");
+                        "'" + name + "' is not a class name: write it in PascalCase, like LRUCache");
             }
             constructor = List.copyOf(constructor);
             methods = List.copyOf(methods);
@@ -205,8 +178,7 @@ public sealed interface Signature {
                 throw new IllegalArgumentException("class " + name + " has no methods");
             }
             if (methods.stream().map(Method::name).distinct().count() != methods.size()) {
-                throw new IllegalArgumentException(
-                        "class " + name + " has two methods of one name");
+                throw new IllegalArgumentException("class " + name + " has two methods of one name");
             }
         }
 
@@ -321,22 +293,15 @@ public sealed interface Signature {
             int colon = part.indexOf(':');
             if (colon < 0) {
                 throw new IllegalArgumentException(
-                        "'"
-                                + part.strip()
-                                + "' is not a parameter: write name: type, like nums: int[]");
+                        "'" + part.strip() + "' is not a parameter: write name: type, like nums: int[]");
             }
-            parameters.add(
-                    new Parameter(
-                            part.substring(0, colon).strip(),
-                            Type.parse(part.substring(colon + 1))));
+            parameters.add(new Parameter(part.substring(0, colon).strip(), Type.parse(part.substring(colon + 1))));
         }
         return parameters;
     }
 
     private static String written(List<Parameter> parameters) {
-        return parameters.stream()
-                .map(Parameter::toString)
-                .collect(Collectors.joining(", ", "(", ")"));
+        return parameters.stream().map(Parameter::toString).collect(Collectors.joining(", ", "(", ")"));
     }
 
     private static void requireDistinct(List<Parameter> parameters) {

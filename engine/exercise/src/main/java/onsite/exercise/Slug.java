@@ -13,9 +13,7 @@ public record Slug(String text) implements Comparable<Slug> {
     public Slug {
         if (!isSlug(text)) {
             throw new IllegalArgumentException(
-                    "'"
-                            + text
-                            + "' is not a slug: write lower-case words joined by hyphens, like two-sum");
+                    "'" + text + "' is not a slug: write lower-case words joined by hyphens, like two-sum");
         }
     }
 

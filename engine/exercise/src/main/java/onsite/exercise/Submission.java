@@ -13,10 +13,7 @@ import java.util.regex.Pattern;
 ///   order mark that an editor put before a text is dropped: no compiler here takes it
 /// @param statedTime what the candidate says about how its running time grows
 public record Submission(
-        ExerciseId exercise,
-        Language language,
-        SortedMap<String, String> files,
-        Optional<Growth> statedTime) {
+        ExerciseId exercise, Language language, SortedMap<String, String> files, Optional<Growth> statedTime) {
     public static final int SOURCE_BYTES_MAX = 256 * 1024;
     private static final int FILES_MAX = 32;
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -29,33 +26,23 @@ public record Submission(
         }
         if (files.size() > FILES_MAX) {
             throw new IllegalArgumentException(
-                    "the submission has "
-                            + files.size()
-                            + " files; at most "
-                            + FILES_MAX
-                            + " are taken");
+                    "the submission has " + files.size() + " files; at most " + FILES_MAX + " are taken");
         }
         long bytes = 0;
         for (var file : files.entrySet()) {
             if (!takesName(file.getKey())) {
-                throw new IllegalArgumentException(
-                        "'"
-                                + file.getKey()
-                                + "' can't be a file's name here: use letters, digits, dot, hyphen and underscore");
+                throw new IllegalArgumentException("'"
+                        + file.getKey()
+                        + "' can't be a file's name here: use letters, digits, dot, hyphen and underscore");
             }
             if (file.getValue().indexOf('\0') >= 0) {
-                throw new IllegalArgumentException(
-                        file.getKey() + " is binary: a submission is text in UTF-8");
+                throw new IllegalArgumentException(file.getKey() + " is binary: a submission is text in UTF-8");
             }
             bytes += file.getValue().getBytes(StandardCharsets.UTF_8).length;
         }
         if (bytes > SOURCE_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "the submission has "
-                            + bytes
-                            + " bytes; at most "
-                            + SOURCE_BYTES_MAX
-                            + " are taken");
+                    "the submission has " + bytes + " bytes; at most " + SOURCE_BYTES_MAX + " are taken");
         }
     }
 
@@ -66,8 +53,7 @@ public record Submission(
 
     private static SortedMap<String, String> withoutMarks(SortedMap<String, String> files) {
         var bare = new TreeMap<String, String>();
-        files.forEach((name, text) ->
-                bare.put(name, text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text));
+        files.forEach((name, text) -> bare.put(name, text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text));
         return bare;
     }
 
@@ -83,7 +69,6 @@ public record Submission(
 
     /// A submission for a problem: one file, under the language's usual name.
     public static Submission of(Slug problem, Language language, String source) {
-        return new Submission(
-                problem, language, new TreeMap<>(java.util.Map.of(language.fileName(), source)));
+        return new Submission(problem, language, new TreeMap<>(java.util.Map.of(language.fileName(), source)));
     }
 }

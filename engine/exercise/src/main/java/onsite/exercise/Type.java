@@ -10,7 +10,7 @@ package onsite.exercise;
 /// | `ListNode`  | its values, `[1,2,3]`; with a cycle `{"values":[3,2,0],"cycle":1}`; empty `[]` |
 /// | `TreeNode`  | its values level by level with `null` for a missing child, `[3,9,20,null,7]`  |
 /// | `GraphNode` | the neighbors of each node, `[[1],[0]]`; node i has the value i; given as node 0 |
-/// | `RandomNode` | for each node of a list its value and the index of the node that its `random` link leads to, or `null`: `[[7,null],[13,0]]` |
+/// | `RandomNode` | each node's value, and the index of its `random` node or `null`: `[[7,null],[13,0]]` |
 public sealed interface Type {
 
     /// A single value. `INT` has 32 bits, `LONG` has 64, in every language.
@@ -107,18 +107,16 @@ public sealed interface Type {
         if (word.equals("void")) {
             return Nothing.VOID;
         }
-        throw new IllegalArgumentException(
-                "'"
-                        + word
-                        + "' is not a type: write int, long, double, boolean, string, T[], list<T>,"
-                        + " ListNode, TreeNode, GraphNode or RandomNode");
+        throw new IllegalArgumentException("'"
+                + word
+                + "' is not a type: write int, long, double, boolean, string, T[], list<T>,"
+                + " ListNode, TreeNode, GraphNode or RandomNode");
     }
 
     private static Type element(String text, String whole) {
         Type element = parse(text);
         if (element == Nothing.VOID) {
-            throw new IllegalArgumentException(
-                    "'" + whole.strip() + "' is not a type: void has no values");
+            throw new IllegalArgumentException("'" + whole.strip() + "' is not a type: void has no values");
         }
         return element;
     }

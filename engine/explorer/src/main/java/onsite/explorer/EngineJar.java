@@ -33,13 +33,13 @@ final class EngineJar {
         URL url = Objects.requireNonNull(Main.class.getResource(name), name);
         try {
             if (url.openConnection() instanceof JarURLConnection jar) {
-                try (FileSystem files =
-                        FileSystems.newFileSystem(
-                                Path.of(URI.create(jar.getJarFileURL().toString())))) {
+                try (FileSystem files = FileSystems.newFileSystem(
+                        Path.of(URI.create(jar.getJarFileURL().toString())))) {
                     return packed(files.getPath(FOLDER));
                 }
             }
-            return packed(Objects.requireNonNull(Path.of(URI.create(url.toString())).getParent()));
+            return packed(
+                    Objects.requireNonNull(Path.of(URI.create(url.toString())).getParent()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

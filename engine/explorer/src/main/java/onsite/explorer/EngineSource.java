@@ -37,8 +37,7 @@ record EngineSource(String folder, List<String> names) {
     /// @param before what a file of constants begins with
     /// @param constant such as `%s = %s`, with the name and the value
     /// @param name spells a name such as `moreRuns` as this language does
-    SortedMap<String, String> withLimits(
-            String extension, String before, String constant, UnaryOperator<String> name)
+    SortedMap<String, String> withLimits(String extension, String before, String constant, UnaryOperator<String> name)
             throws IOException {
         Properties limits = Limits.read();
         var text = new StringBuilder(before);

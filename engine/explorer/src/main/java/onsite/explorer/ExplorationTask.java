@@ -14,19 +14,15 @@ final class ExplorationTask {
     /// @param times how many times to explore the submission, each time in another order
     /// @param program describes a program in the form that this language reads
     static byte[] json(
-            Kata kata,
-            Map<String, String> files,
-            int times,
-            Function<Kata.Program, Map<String, Object>> program)
+            Kata kata, Map<String, String> files, int times, Function<Kata.Program, Map<String, Object>> program)
             throws JsonProcessingException {
-        return JSON.writeValueAsBytes(
-                Map.of(
-                        "file", kata.file(),
-                        "class", kata.type(),
-                        "knownAs", kata.knownAs(),
-                        "submission", files.getOrDefault(kata.file(), ""),
-                        "reference", kata.reference(),
-                        "times", times,
-                        "programs", kata.programs().stream().map(program).toList()));
+        return JSON.writeValueAsBytes(Map.of(
+                "file", kata.file(),
+                "class", kata.type(),
+                "knownAs", kata.knownAs(),
+                "submission", files.getOrDefault(kata.file(), ""),
+                "reference", kata.reference(),
+                "times", times,
+                "programs", kata.programs().stream().map(program).toList()));
     }
 }

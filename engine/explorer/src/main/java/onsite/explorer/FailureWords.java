@@ -25,9 +25,8 @@ record FailureWords(String name, String happened, String should, String promise,
     private static final String MISSING_AWAIT = "Missing await";
     private static final Pattern CALLBACK = Pattern.compile("->|lambda|func\\(");
     private static final Pattern PRINTED_CALL = Pattern.compile("print\\(([\\w.]+)\\(.*");
-    private static final Pattern REPEATED_CALL =
-            Pattern.compile(
-                    "repeat\\(\\d+, (?:\\w+ ->|lambda \\w+:|func\\([\\w ]+\\) \\{) ([\\w.]+\\([^()]*\\))(?: })?\\)");
+    private static final Pattern REPEATED_CALL = Pattern.compile(
+            "repeat\\(\\d+, (?:\\w+ ->|lambda \\w+:|func\\([\\w ]+\\) \\{) ([\\w.]+\\([^()]*\\))(?: })?\\)");
     private static final Pattern HELPER = Pattern.compile("(pause|print|interrupt)\\(.*");
 
     /// @param facts the fields of an explorer's other lines, by their first one: `printed` and
@@ -42,14 +41,8 @@ record FailureWords(String name, String happened, String should, String promise,
             Map<String, List<String>> facts,
             List<Step> steps,
             List<Stuck> stuck) {
-        Optional<WrongOutput> output =
-                Optional.ofNullable(facts.get("printed"))
-                        .map(printed ->
-                                new WrongOutput(
-                                        program,
-                                        printed,
-                                        facts.getOrDefault("expected", List.of()),
-                                        steps));
+        Optional<WrongOutput> output = Optional.ofNullable(facts.get("printed"))
+                .map(printed -> new WrongOutput(program, printed, facts.getOrDefault("expected", List.of()), steps));
         List<String> unawaited = facts.getOrDefault("unawaited", List.of());
         String cause = unawaited.isEmpty() ? "" : " " + MISSING_AWAIT;
         if (bug.equals("Wrong output")) {
@@ -58,12 +51,13 @@ record FailureWords(String name, String happened, String should, String promise,
                             bug,
                             wrong.happened(),
                             wrong.should(),
-                            program.promises().broken(bug, wrong.symptom() + cause).orElse(""),
+                            program.promises()
+                                    .broken(bug, wrong.symptom() + cause)
+                                    .orElse(""),
                             wrong.steps())
                     .causedBy(unawaited);
         }
-        Optional<Call> blamed =
-                Optional.ofNullable(facts.get("blamed")).map(fact -> Call.of(program, fact));
+        Optional<Call> blamed = Optional.ofNullable(facts.get("blamed")).map(fact -> Call.of(program, fact));
         String told = blamed.map(call -> withInterrupt(sentence, call, steps)).orElse(sentence);
         String happened = blamed.map(call -> call.numberedIn(told)).orElse(told);
         String name = bug;
@@ -76,11 +70,10 @@ record FailureWords(String name, String happened, String should, String promise,
             symptom += waiting.meetings().isEmpty() ? "" : " has a barrier";
         }
         if (output.isPresent() && output.get().hasWrongWord()) {
-            happened +=
-                    " The output is wrong, too. "
-                            + output.get().happened()
-                            + " "
-                            + output.get().should();
+            happened += " The output is wrong, too. "
+                    + output.get().happened()
+                    + " "
+                    + output.get().should();
             symptom += " output is wrong";
         }
         if (program.prints().isEmpty()) {
@@ -101,9 +94,8 @@ record FailureWords(String name, String happened, String should, String promise,
         if (unawaited.isEmpty()) {
             return this;
         }
-        String cause =
-                "Line %s calls %s without await, so it never runs. "
-                        .formatted(unawaited.getFirst(), unawaited.getLast());
+        String cause = "Line %s calls %s without await, so it never runs. "
+                .formatted(unawaited.getFirst(), unawaited.getLast());
         return new FailureWords(MISSING_AWAIT, cause + happened, should, promise, steps);
     }
 
@@ -115,12 +107,10 @@ record FailureWords(String name, String happened, String should, String promise,
         List<String> events = steps.stream().map(Step::what).toList();
         String waits = ", but it should wait.";
         if (events.contains("interrupts " + call.thread)) {
-            return sentence.replace(
-                    waits, " after it is interrupted, but it should throw InterruptedException.");
+            return sentence.replace(waits, " after it is interrupted, but it should throw InterruptedException.");
         }
         return events.contains("cancels " + call.thread)
-                ? sentence.replace(
-                        waits, " after it is canceled, but it should raise CancelledError.")
+                ? sentence.replace(waits, " after it is canceled, but it should raise CancelledError.")
                 : sentence;
     }
 
@@ -150,17 +140,12 @@ record FailureWords(String name, String happened, String should, String promise,
             case "Blocked event loop" -> "It should use await to wait, so that the others can run.";
             case "Broken rule" -> "That should never happen.";
             case "Exception", "Panic" ->
-                    sentence.contains("takes up memory")
-                            ? "It should be gone."
-                            : "The call shouldn't fail.";
+                sentence.contains("takes up memory") ? "It should be gone." : "The call shouldn't fail.";
             default ->
-                    blamed.map(call ->
-                                    call.results.isEmpty()
-                                            ? "Every call should return, but "
-                                                    + call.name()
-                                                    + " never does."
-                                            : call.name() + " should return" + call.value() + ".")
-                            .orElse("Every thread should be able to finish.");
+                blamed.map(call -> call.results.isEmpty()
+                                ? "Every call should return, but " + call.name() + " never does."
+                                : call.name() + " should return" + call.value() + ".")
+                        .orElse("Every thread should be able to finish.");
         };
     }
 
@@ -212,9 +197,7 @@ record FailureWords(String name, String happened, String should, String promise,
         String numberedIn(String sentence) {
             String bare = owner() + text();
             return sentence.startsWith(bare)
-                    ? (name().startsWith("the ") ? "Afterward, " : "")
-                            + name()
-                            + sentence.substring(bare.length())
+                    ? (name().startsWith("the ") ? "Afterward, " : "") + name() + sentence.substring(bare.length())
                     : sentence;
         }
 

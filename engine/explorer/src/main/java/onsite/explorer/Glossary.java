@@ -24,30 +24,27 @@ public record Glossary(List<Entry> entries) {
 
     static Glossary read(YamlValue value) {
         var entries = new ArrayList<Entry>();
-        value.entries()
-                .orElse(Map.of())
-                .forEach((word, clause) -> {
-                    try {
-                        // The empty alternative matches, so that the groups are looked up.
-                        Matcher any = Pattern.compile("|" + word).matcher("");
-                        clause.text()
-                                .ifPresent(text -> {
-                                    var _ = any.replaceFirst(text);
-                                    entries.add(new Entry(word, text));
-                                });
-                    } catch (PatternSyntaxException e) {
-                        clause.mistake(
-                                word + " isn't a valid regular expression: " + e.getDescription());
-                    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-                        clause.mistake("a $ must be followed by the number of a group in " + word);
-                    }
+        value.entries().orElse(Map.of()).forEach((word, clause) -> {
+            try {
+                // The empty alternative matches, so that the groups are looked up.
+                Matcher any = Pattern.compile("|" + word).matcher("");
+                clause.text().ifPresent(text -> {
+                    var _ = any.replaceFirst(text);
+                    entries.add(new Entry(word, text));
                 });
+            } catch (PatternSyntaxException e) {
+                clause.mistake(word + " isn't a valid regular expression: " + e.getDescription());
+            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+                clause.mistake("a $ must be followed by the number of a group in " + word);
+            }
+        });
         return new Glossary(entries);
     }
 
     /// These entries, followed by the others.
     Glossary before(Glossary others) {
-        return new Glossary(Stream.concat(entries.stream(), others.entries.stream()).toList());
+        return new Glossary(
+                Stream.concat(entries.stream(), others.entries.stream()).toList());
     }
 
     Optional<String> meaning(String word) {

@@ -19,40 +19,38 @@ import onsite.workshop.run.StandardRun;
 /// run it in the sandbox.
 final class GoJudge {
     private static final long MEMORY_BYTES = 256L << 20;
-    private static final EngineSource ENGINE =
-            new EngineSource(
-                    "go",
-                    List.of(
-                            "atomics.go",
-                            "channels.go",
-                            "clock.go",
-                            "collections.go",
-                            "diagnosis.go",
-                            "elements.go",
-                            "execution.go",
-                            "explore.go",
-                            "forgetting.go",
-                            "goroutines.go",
-                            "groups.go",
-                            "leaks.go",
-                            "locks.go",
-                            "memory.go",
-                            "names.go",
-                            "program.go",
-                            "progress.go",
-                            "relevance.go",
-                            "search.go",
-                            "sequences.go",
-                            "slices.go",
-                            "specification.go",
-                            "unwinding.go"));
+    private static final EngineSource ENGINE = new EngineSource(
+            "go",
+            List.of(
+                    "atomics.go",
+                    "channels.go",
+                    "clock.go",
+                    "collections.go",
+                    "diagnosis.go",
+                    "elements.go",
+                    "execution.go",
+                    "explore.go",
+                    "forgetting.go",
+                    "goroutines.go",
+                    "groups.go",
+                    "leaks.go",
+                    "locks.go",
+                    "memory.go",
+                    "names.go",
+                    "program.go",
+                    "progress.go",
+                    "relevance.go",
+                    "search.go",
+                    "sequences.go",
+                    "slices.go",
+                    "specification.go",
+                    "unwinding.go"));
     private static final String WOVEN = "woven\n";
 
     private GoJudge() {}
 
     /// @param times how many times to explore it, each time in another order
-    static KataJudge.Repeated judge(
-            Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
+    static KataJudge.Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
             throws IOException, InterruptedException {
         Optional<String> missing = place.languages().of(Language.GO).missing();
         if (missing.isPresent()) {
@@ -64,37 +62,28 @@ final class GoJudge {
         if (!woven.output().text().startsWith(WOVEN)) {
             return report.read(woven);
         }
-        SortedMap<String, String> sources =
-                ENGINE.withLimits(
-                        "go",
-                        "package main\n",
-                        "const limit%s = %s",
-                        name -> name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1));
+        SortedMap<String, String> sources = ENGINE.withLimits(
+                "go",
+                "package main\n",
+                "const limit%s = %s",
+                name -> name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1));
         sources.put("woven.go", woven.output().text().substring(WOVEN.length()));
-        return switch (place.languages()
-                .of(Language.GO)
-                .build(sources, Optional.empty(), MEMORY_BYTES)) {
+        return switch (place.languages().of(Language.GO).build(sources, Optional.empty(), MEMORY_BYTES)) {
             case Compilation.Rejected(var messages) ->
-                    KataJudge.Repeated.undecided(
-                            "Onsite can't check this code yet. When it's rewritten for our"
-                                    + " scheduler, Go says: "
-                                    + messages.getFirst().message()
-                                    + ".",
-                            times);
+                KataJudge.Repeated.undecided(
+                        "Onsite can't check this code yet. When it's rewritten for our"
+                                + " scheduler, Go says: "
+                                + messages.getFirst().message()
+                                + ".",
+                        times);
             case Compilation.Done(StandardProgram explorer) -> {
                 try (explorer) {
                     progress.running(0);
-                    var launch =
-                            new Launch(
-                                    explorer,
-                                    List.of(),
-                                    List.of(),
-                                    Optional.empty(),
-                                    KataJudge.allowance(MEMORY_BYTES, times));
+                    var launch = new Launch(
+                            explorer, List.of(), List.of(), Optional.empty(), KataJudge.allowance(MEMORY_BYTES, times));
                     StandardRun run = place.runner().run(launch, in -> {});
                     yield run.errors().text().contains("stack overflow")
-                            ? KataJudge.Repeated.undecided(
-                                    "Your code calls itself without end.", times)
+                            ? KataJudge.Repeated.undecided("Your code calls itself without end.", times)
                             : report.read(run);
                 }
             }
@@ -103,8 +92,7 @@ final class GoJudge {
 
     private static Map<String, Object> program(Kata.Program program) {
         var threads = new ArrayList<Map<String, Object>>();
-        program.inOrder()
-                .forEach((name, calls) -> threads.add(Map.of("name", name, "calls", calls)));
+        program.inOrder().forEach((name, calls) -> threads.add(Map.of("name", name, "calls", calls)));
         return Map.of(
                 "create", program.create(),
                 "threads", threads,

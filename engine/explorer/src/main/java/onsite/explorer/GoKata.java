@@ -10,22 +10,20 @@ import java.util.regex.Pattern;
 final class GoKata {
     private static final Pattern DECLARATION = Pattern.compile("\\bvar (\\w+) =");
     private static final Pattern NEW = Pattern.compile("\\bnew (\\w+)(<[\\w, ]*>)?\\(");
-    private static final Pattern REPEAT =
-            Pattern.compile("^repeat\\((\\d+), i -> (?:\\{ )?(.*?)(?:; \\})?\\)$");
+    private static final Pattern REPEAT = Pattern.compile("^repeat\\((\\d+), i -> (?:\\{ )?(.*?)(?:; \\})?\\)$");
     private static final Pattern BLOCK = Pattern.compile("\\(\\) -> \\{ (.*?); \\}");
     private static final Pattern LAMBDA = Pattern.compile("\\(\\) -> (\\w+\\(\"[^\"]*\"\\))");
     private static final Pattern PRINTER = Pattern.compile("(\\w+) -> print\\(\"\" \\+ \\1\\)");
     private static final Pattern METHOD = Pattern.compile("(?<=\\.)[a-z]\\w*(?=\\()");
 
-    private static final Map<String, String> WORDS =
-            Map.of(
-                    "new Phaser(", "newMeeting(",
-                    "arriveAndAwaitAdvance", "wait",
-                    "new AtomicLong()", "new(atomic.Int64)",
-                    "() -> time.get()", "time.Load",
-                    "time.set(", "time.store(",
-                    "time.addAndGet(", "time.add(",
-                    "throw new IllegalStateException()", "panic(\"failed\")");
+    private static final Map<String, String> WORDS = Map.of(
+            "new Phaser(", "newMeeting(",
+            "arriveAndAwaitAdvance", "wait",
+            "new AtomicLong()", "new(atomic.Int64)",
+            "() -> time.get()", "time.Load",
+            "time.set(", "time.store(",
+            "time.addAndGet(", "time.add(",
+            "throw new IllegalStateException()", "panic(\"failed\")");
 
     private GoKata() {}
 

@@ -34,13 +34,10 @@ final class GoWeaver {
     private static final Allowance ALLOWANCE =
             new Allowance(Duration.ofSeconds(10), Duration.ofMinutes(1), MEMORY_BYTES, 4 << 20, 64);
     private static final EngineSource SOURCE =
-            new EngineSource(
-                    "go/weaver",
-                    List.of("main.go", "names.go", "sharing.go", "statements.go", "weave.go"));
+            new EngineSource("go/weaver", List.of("main.go", "names.go", "sharing.go", "statements.go", "weave.go"));
 
     /// The same for the weaver and its library, or Go would compile their packages twice.
-    private static final List<String> COMPILER_FLAGS =
-            List.of("-trimpath", "-gcflags=all=-dwarf=false");
+    private static final List<String> COMPILER_FLAGS = List.of("-trimpath", "-gcflags=all=-dwarf=false");
 
     /// In the sandbox, as [#LIBRARY].
     private static final Path PROGRAM = Path.of("/judge/weave");
@@ -48,8 +45,7 @@ final class GoWeaver {
     private static final Path LIBRARY = Path.of("/judge/library");
 
     /// Prints the folder and version of the Go that compiled it.
-    private static final String QUESTION =
-            """
+    private static final String QUESTION = """
             package main
 
             import (
@@ -84,31 +80,30 @@ final class GoWeaver {
         }
     }
 
-    private static GoWeaver prepared(Workplace place, StandardLanguage go)
-            throws IOException, InterruptedException {
+    private static GoWeaver prepared(Workplace place, StandardLanguage go) throws IOException, InterruptedException {
         List<String> answer = ask(place, go);
         Path root = Path.of(answer.get(0));
         Map<String, String> sources = SOURCE.files();
         String name = "go-katas-" + answer.get(1) + "-" + Integer.toHexString(sources.hashCode());
         Path folder = place.toolchains().toAbsolutePath().resolve(name);
-        CacheFile.makeOnce(
-                folder.resolve("weave"),
-                () -> compile(root, folder, sources),
-                folder.resolve("library"));
+        CacheFile.makeOnce(folder.resolve("weave"), () -> compile(root, folder, sources), folder.resolve("library"));
         return new GoWeaver(folder);
     }
 
-    private static List<String> ask(Workplace place, StandardLanguage go)
-            throws IOException, InterruptedException {
+    private static List<String> ask(Workplace place, StandardLanguage go) throws IOException, InterruptedException {
         var question = new TreeMap<>(Map.of("main.go", QUESTION));
         return switch (go.build(question, Optional.empty(), MEMORY_BYTES)) {
             case Compilation.Rejected(var messages) ->
-                    throw new IOException(messages.getFirst().message());
+                throw new IOException(messages.getFirst().message());
             case Compilation.Done(StandardProgram program) -> {
                 try (program) {
-                    var launch =
-                            new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
-                    yield place.runner().run(launch, in -> {}).output().text().lines().toList();
+                    var launch = new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
+                    yield place.runner()
+                            .run(launch, in -> {})
+                            .output()
+                            .text()
+                            .lines()
+                            .toList();
                 }
             }
         };
@@ -150,17 +145,14 @@ final class GoWeaver {
     /// @return what `go/weaver/main.go` printed
     StandardRun weave(Workplace place, byte[] task) throws IOException, InterruptedException {
         // Nobody closes it, because that would delete the folder.
-        var program =
-                new StandardProgram(
-                        List.of(PROGRAM.toString(), LIBRARY.toString()),
-                        List.of(
-                                new Mount(folder.resolve("weave"), PROGRAM),
-                                new Mount(folder.resolve("library"), LIBRARY)),
-                        LIBRARY,
-                        Map.of("GOMEMLIMIT", MEMORY_BYTES + "B"),
-                        64L << 20,
-                        16,
-                        folder);
+        var program = new StandardProgram(
+                List.of(PROGRAM.toString(), LIBRARY.toString()),
+                List.of(new Mount(folder.resolve("weave"), PROGRAM), new Mount(folder.resolve("library"), LIBRARY)),
+                LIBRARY,
+                Map.of("GOMEMLIMIT", MEMORY_BYTES + "B"),
+                64L << 20,
+                16,
+                folder);
         var launch = new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
         StandardRun run = place.runner().run(launch, in -> in.write(task));
         if (run.output().size() == 0) {

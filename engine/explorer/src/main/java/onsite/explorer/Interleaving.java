@@ -31,12 +31,7 @@ public record Interleaving(
     /// @param promise of the statement that is broken
     /// @param setup the code that runs before the threads start
     /// @param afterwards calls once all threads have ended
-    public record Account(
-            String happened,
-            String should,
-            String promise,
-            String setup,
-            List<String> afterwards) {}
+    public record Account(String happened, String should, String promise, String setup, List<String> afterwards) {}
 
     /// @param calls on the class, as the program makes them
     public record Actor(String name, List<String> calls) {}
@@ -45,8 +40,7 @@ public record Interleaving(
     /// @param what completes a sentence that begins with the line
     /// @param variable that it read or wrote
     /// @param value of the variable after it
-    public record Step(
-            String thread, int line, String code, String what, String variable, String value) {}
+    public record Step(String thread, int line, String code, String what, String variable, String value) {}
 
     /// A thread that waits forever.
     ///
@@ -67,14 +61,13 @@ public record Interleaving(
                         .map(thread -> new Actor(thread.getKey(), thread.getValue()))
                         .toList(),
                 failed.steps().stream()
-                        .map(step ->
-                                new Step(
-                                        step.thread(),
-                                        step.place().line(),
-                                        step.place().code(),
-                                        step.what(),
-                                        step.variable().map(Variable::name).orElse(""),
-                                        step.variable().map(Variable::value).orElse("")))
+                        .map(step -> new Step(
+                                step.thread(),
+                                step.place().line(),
+                                step.place().code(),
+                                step.what(),
+                                step.variable().map(Variable::name).orElse(""),
+                                step.variable().map(Variable::value).orElse("")))
                         .toList(),
                 failed.stuck().stream()
                         .map(stuck -> {
@@ -100,17 +93,12 @@ public record Interleaving(
         return Stream.concat(
                         steps.stream().map(step -> text(step.thread, step.line, step.what)),
                         stuck.stream()
-                                .map(each ->
-                                        text(
-                                                each.thread,
-                                                each.line,
-                                                each.holder.isEmpty()
-                                                        ? "waits forever"
-                                                        : "waits for "
-                                                                + lockName(each)
-                                                                + ", which "
-                                                                + each.holder
-                                                                + " holds")))
+                                .map(each -> text(
+                                        each.thread,
+                                        each.line,
+                                        each.holder.isEmpty()
+                                                ? "waits forever"
+                                                : "waits for " + lockName(each) + ", which " + each.holder + " holds")))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -134,13 +122,12 @@ public record Interleaving(
 
     /// Empty if no order of threads is to blame, as for code that doesn't compile.
     public static Optional<Interleaving> read(Failure failure) {
-        return failure.input()
-                .map(json -> {
-                    try {
-                        return JSON.readValue(json, Interleaving.class);
-                    } catch (JsonProcessingException e) {
-                        throw new IllegalArgumentException("not written by KataGrader: " + json, e);
-                    }
-                });
+        return failure.input().map(json -> {
+            try {
+                return JSON.readValue(json, Interleaving.class);
+            } catch (JsonProcessingException e) {
+                throw new IllegalArgumentException("not written by KataGrader: " + json, e);
+            }
+        });
     }
 }

@@ -58,8 +58,7 @@ public record Kata(
     /// The same kata in another language.
     ///
     /// @param folder has the starter, and the correct and broken versions
-    Kata translated(Language other, List<Program> programs, Folder folder)
-            throws UnreadableException {
+    Kata translated(Language other, List<Program> programs, Folder folder) throws UnreadableException {
         return new Kata(
                 slug,
                 other,
@@ -190,9 +189,7 @@ public record Kata(
 
         /// Whether a thread interrupts another one. Nothing can interrupt a goroutine.
         boolean interrupts() {
-            return threads.values().stream()
-                    .flatMap(List::stream)
-                    .anyMatch(call -> call.startsWith(INTERRUPT));
+            return threads.values().stream().flatMap(List::stream).anyMatch(call -> call.startsWith(INTERRUPT));
         }
 
         /// Whether something takes time in the program itself. Then people expect that everything

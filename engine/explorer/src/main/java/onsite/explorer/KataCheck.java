@@ -25,8 +25,7 @@ public final class KataCheck {
     /// @param same how many times the verdict was the same
     /// @param cpu what one exploration needed, with its share of starting the sandbox
     /// @param mistake what is wrong with the kata or with our judge; empty if nothing is
-    public record Version(
-            String file, KataResult result, int same, Duration cpu, Optional<String> mistake) {}
+    public record Version(String file, KataResult result, int same, Duration cpu, Optional<String> mistake) {}
 
     /// The versions of a kata, such as `correct/reference.java`. The code in `statement.md` is a
     /// broken one.
@@ -58,9 +57,7 @@ public final class KataCheck {
         for (String file : depth == CheckDepth.PROOF ? files(folder) : List.of(reference)) {
             Version version = judge(place, kata, folder, file, 1);
             version.mistake()
-                    .ifPresent(mistake ->
-                            mistakes.add(
-                                    file + ": " + mistake + "\n" + KataText.of(version.result())));
+                    .ifPresent(mistake -> mistakes.add(file + ": " + mistake + "\n" + KataText.of(version.result())));
         }
         return mistakes;
     }
@@ -68,24 +65,23 @@ public final class KataCheck {
     /// Whether each program is tied to a promise, and each listed promise to a program. Reading the
     /// kata has shown that the statement makes them. A kata may name no promises at all.
     static List<String> promiseMistakes(Kata kata) {
-        List<Kata.Program> programs =
-                kata.inEachLanguage().stream().flatMap(each -> each.programs().stream()).toList();
-        List<String> named =
-                programs.stream()
-                        .flatMap(program -> program.promises().rules().stream())
-                        .flatMap(rule -> rule.promises().stream())
-                        .toList();
+        List<Kata.Program> programs = kata.inEachLanguage().stream()
+                .flatMap(each -> each.programs().stream())
+                .toList();
+        List<String> named = programs.stream()
+                .flatMap(program -> program.promises().rules().stream())
+                .flatMap(rule -> rule.promises().stream())
+                .toList();
         if (named.isEmpty() || kata.language() != Language.JAVA) {
             return List.of();
         }
         return Stream.concat(
                         programs.stream()
                                 .filter(program -> !program.promises().isComplete())
-                                .map(program ->
-                                        "\""
-                                                + program.about()
-                                                + "\" can fail without naming a promise: add"
-                                                + " `otherwise` to `promises`"),
+                                .map(program -> "\""
+                                        + program.about()
+                                        + "\" can fail without naming a promise: add"
+                                        + " `otherwise` to `promises`"),
                         Promises.listed(kata.statement()).values().stream()
                                 .filter(promise -> !named.contains(promise))
                                 .map(promise -> "no program checks \"" + promise + "\""))
@@ -110,8 +106,7 @@ public final class KataCheck {
     /// @param times how many times to explore it
     public static Version judge(Workplace place, Kata kata, Path folder, String file, int times)
             throws IOException, InterruptedException {
-        String source =
-                file.equals(STATEMENT) ? kata.starter() : Files.readString(folder.resolve(file));
+        String source = file.equals(STATEMENT) ? kata.starter() : Files.readString(folder.resolve(file));
         var judged = KataJudge.judge(place, kata, Map.of(kata.file(), source), times);
         return new Version(
                 file,
@@ -134,8 +129,7 @@ public final class KataCheck {
                 ? Optional.empty()
                 : Optional.of(
                         name.startsWith("broken/")
-                                ? "it's broken, but no program finds out: add a program in which it"
-                                        + " fails"
+                                ? "it's broken, but no program finds out: add a program in which it" + " fails"
                                 : "the given code has to compile and fail");
     }
 
@@ -144,11 +138,7 @@ public final class KataCheck {
         int broken = names(folder.resolve("broken")).size();
         return broken >= BROKEN_MIN
                 ? Optional.empty()
-                : Optional.of(
-                        "it has "
-                                + count(broken, "broken version")
-                                + ": write at least "
-                                + BROKEN_MIN);
+                : Optional.of("it has " + count(broken, "broken version") + ": write at least " + BROKEN_MIN);
     }
 
     private static List<String> names(Path folder) throws IOException {

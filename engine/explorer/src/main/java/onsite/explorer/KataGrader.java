@@ -32,14 +32,12 @@ public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grad
     private static final Logger log = LoggerFactory.getLogger(KataGrader.class);
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress)
-            throws InterruptedException {
+    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
         Optional<Kata> translated = kata.in(submission.language());
         if (translated.isEmpty()) {
-            String languages =
-                    kata.inEachLanguage().stream()
-                            .map(each -> each.language().label())
-                            .collect(Collectors.joining(" or "));
+            String languages = kata.inEachLanguage().stream()
+                    .map(each -> each.language().label())
+                    .collect(Collectors.joining(" or "));
             return judgement(
                     submission,
                     Verdict.COMPILE_ERROR,
@@ -49,9 +47,7 @@ public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grad
         try (Workplace place = workshop.get().enter(progress)) {
             place.stepAside();
             long start = System.nanoTime();
-            KataResult result =
-                    KataJudge.judge(
-                            place, translated.get(), files(translated.get(), submission), progress);
+            KataResult result = KataJudge.judge(place, translated.get(), files(translated.get(), submission), progress);
             Duration took = Duration.ofNanos(System.nanoTime() - start);
             return judgement(submission, result, new Timings(Duration.ZERO, took, took));
         } catch (IOException e) {
@@ -81,41 +77,36 @@ public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grad
     private static Judgement judgement(Submission submission, KataResult result, Timings timings) {
         return switch (result) {
             case KataResult.Passed(int orders) ->
-                    new Judgement(
-                            Verdict.ACCEPTED,
-                            submission.exercise(),
-                            submission.language(),
-                            orders,
-                            orders,
-                            Optional.empty(),
-                            List.of(),
-                            List.of(),
-                            Optional.empty(),
-                            timings,
-                            0,
-                            "");
+                new Judgement(
+                        Verdict.ACCEPTED,
+                        submission.exercise(),
+                        submission.language(),
+                        orders,
+                        orders,
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        timings,
+                        0,
+                        "");
             case KataResult.Rejected(List<CompilerMessage> messages) ->
-                    new Judgement(
-                            Verdict.COMPILE_ERROR,
-                            submission.exercise(),
-                            submission.language(),
-                            0,
-                            0,
-                            Optional.of(Failure.of(messages.getFirst().message(), line(messages))),
-                            List.of(),
-                            messages,
-                            Optional.empty(),
-                            timings,
-                            0,
-                            "");
+                new Judgement(
+                        Verdict.COMPILE_ERROR,
+                        submission.exercise(),
+                        submission.language(),
+                        0,
+                        0,
+                        Optional.of(Failure.of(messages.getFirst().message(), line(messages))),
+                        List.of(),
+                        messages,
+                        Optional.empty(),
+                        timings,
+                        0,
+                        "");
             case KataResult.Undecided(String reason) ->
-                    judgement(
-                            submission,
-                            Verdict.JUDGE_ERROR,
-                            Failure.of(reason, Optional.empty()),
-                            timings);
-            case KataResult.Failed failed ->
-                    judgement(submission, Verdict.WRONG_ANSWER, failure(failed), timings);
+                judgement(submission, Verdict.JUDGE_ERROR, Failure.of(reason, Optional.empty()), timings);
+            case KataResult.Failed failed -> judgement(submission, Verdict.WRONG_ANSWER, failure(failed), timings);
         };
     }
 
@@ -135,8 +126,7 @@ public record KataGrader(Kata kata, Supplier<Workshop> workshop) implements Grad
                 Optional.empty());
     }
 
-    private static Judgement judgement(
-            Submission submission, Verdict verdict, Failure failure, Timings timings) {
+    private static Judgement judgement(Submission submission, Verdict verdict, Failure failure, Timings timings) {
         return new Judgement(
                 verdict,
                 submission.exercise(),

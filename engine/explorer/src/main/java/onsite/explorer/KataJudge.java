@@ -37,28 +37,25 @@ public final class KataJudge {
     private static final Path ENGINE = Path.of("/judge/threads.jar");
 
     /// Our virtual threads need a scheduler of ours, and we look at the order of a `LinkedHashMap`.
-    private static final List<String> OPTIONS =
-            List.of(
-                    "--add-opens=java.base/java.lang=ALL-UNNAMED",
-                    "--add-opens=java.base/java.util=ALL-UNNAMED",
-                    "-Djdk.trackAllThreads=false",
-                    "-XX:TieredStopAtLevel=1");
+    private static final List<String> OPTIONS = List.of(
+            "--add-opens=java.base/java.lang=ALL-UNNAMED",
+            "--add-opens=java.base/java.util=ALL-UNNAMED",
+            "-Djdk.trackAllThreads=false",
+            "-XX:TieredStopAtLevel=1");
 
     private KataJudge() {}
 
     /// @param files sources by name
     /// @param progress told when the sources are compiled
     /// @throws IOException if our own machinery failed
-    public static KataResult judge(
-            Workplace place, Kata kata, Map<String, String> files, Progress progress)
+    public static KataResult judge(Workplace place, Kata kata, Map<String, String> files, Progress progress)
             throws IOException, InterruptedException {
         progress.compiling();
         return judge(place, kata, files, 1, progress).result();
     }
 
     /// Compiles what we need for Go, unless that's done.
-    public static void prepare(Workplace place, Language language)
-            throws IOException, InterruptedException {
+    public static void prepare(Workplace place, Language language) throws IOException, InterruptedException {
         if (language == Language.GO && place.languages().of(language).missing().isEmpty()) {
             var _ = GoWeaver.of(place);
         }
@@ -80,8 +77,7 @@ public final class KataJudge {
         return judge(place, kata, files, times, Progress.NONE);
     }
 
-    private static Repeated judge(
-            Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
+    private static Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
             throws IOException, InterruptedException {
         if (kata.language() == Language.PYTHON) {
             return PythonJudge.judge(place, kata, files, times, progress);
@@ -91,10 +87,7 @@ public final class KataJudge {
         }
         return switch (build(place, kata, files)) {
             case Compilation.Rejected(var messages) ->
-                    new Repeated(
-                            new KataResult.Rejected(asCandidatesOwn(kata, messages)),
-                            times,
-                            Duration.ZERO);
+                new Repeated(new KataResult.Rejected(asCandidatesOwn(kata, messages)), times, Duration.ZERO);
             case Compilation.Done(StandardProgram submission) -> {
                 try (submission) {
                     Path reference = reference(place, kata);
@@ -106,75 +99,57 @@ public final class KataJudge {
         };
     }
 
-    private static Compilation<StandardProgram> build(
-            Workplace place, Kata kata, Map<String, String> files)
+    private static Compilation<StandardProgram> build(Workplace place, Kata kata, Map<String, String> files)
             throws IOException, InterruptedException {
         SortedMap<String, String> sources = new TreeMap<>(kata.given());
         files.forEach((name, text) -> sources.put(name, PastedJava.compilable(kata, text)));
         String submission = files.getOrDefault(kata.file(), "");
-        List<Kata.Program> programs =
-                kata.programs().stream()
-                        .map(program -> program.translated(PastedJava.calls(kata, submission)))
-                        .toList();
+        List<Kata.Program> programs = kata.programs().stream()
+                .map(program -> program.translated(PastedJava.calls(kata, submission)))
+                .toList();
         sources.put(ProgramSource.FILE, ProgramSource.of(programs));
-        return place.languages()
-                .of(Language.JAVA)
-                .build(sources, Optional.of(ProgramSource.CLASS), MEMORY_BYTES);
+        return place.languages().of(Language.JAVA).build(sources, Optional.of(ProgramSource.CLASS), MEMORY_BYTES);
     }
 
     /// A mistake in our own file means that the submission lacks something.
-    private static List<CompilerMessage> asCandidatesOwn(
-            Kata kata, List<CompilerMessage> messages) {
-        List<CompilerMessage> own =
-                messages.stream()
-                        .filter(message -> !message.file().equals(ProgramSource.FILE))
-                        .toList();
+    private static List<CompilerMessage> asCandidatesOwn(Kata kata, List<CompilerMessage> messages) {
+        List<CompilerMessage> own = messages.stream()
+                .filter(message -> !message.file().equals(ProgramSource.FILE))
+                .toList();
         return own.stream().anyMatch(CompilerMessage::error)
                 ? own
                 : messages.stream()
                         .map(message ->
-                                new CompilerMessage(
-                                        kata.file(),
-                                        0,
-                                        0,
-                                        true,
-                                        Judgement.MISFIT + message.message()))
+                                new CompilerMessage(kata.file(), 0, 0, true, Judgement.MISFIT + message.message()))
                         .limit(1)
                         .toList();
     }
 
     /// The reference solution with its programs, which we compile once.
-    private static Path reference(Workplace place, Kata kata)
-            throws IOException, InterruptedException {
-        int version =
-                List.of(kata.reference(), ProgramSource.of(kata.programs()), kata.given())
-                        .hashCode();
-        Path file =
-                place.cache()
-                        .toAbsolutePath()
-                        .resolve("katas")
-                        .resolve(kata.slug() + "-" + Integer.toHexString(version) + ".jar");
-        CacheFile.makeOnce(
-                file,
-                () -> {
-                    switch (build(place, kata, Map.of(kata.file(), kata.reference()))) {
-                        case Compilation.Rejected(var messages) ->
-                                throw new IOException(
-                                        kata.slug()
-                                                + ": the reference doesn't compile: "
-                                                + messages.getFirst().message());
-                        case Compilation.Done(StandardProgram program) -> {
-                            try (program) {
-                                CacheFile.write(file, Files.readAllBytes(jar(program)));
-                            }
-                        }
+    private static Path reference(Workplace place, Kata kata) throws IOException, InterruptedException {
+        int version = List.of(kata.reference(), ProgramSource.of(kata.programs()), kata.given())
+                .hashCode();
+        Path file = place.cache()
+                .toAbsolutePath()
+                .resolve("katas")
+                .resolve(kata.slug() + "-" + Integer.toHexString(version) + ".jar");
+        CacheFile.makeOnce(file, () -> {
+            switch (build(place, kata, Map.of(kata.file(), kata.reference()))) {
+                case Compilation.Rejected(var messages) ->
+                    throw new IOException(kata.slug()
+                            + ": the reference doesn't compile: "
+                            + messages.getFirst().message());
+                case Compilation.Done(StandardProgram program) -> {
+                    try (program) {
+                        CacheFile.write(file, Files.readAllBytes(jar(program)));
                     }
-                });
+                }
+            }
+        });
         return file;
     }
 
-    private static StandardRun run(
-            Workplace place, Kata kata, StandardProgram submission, Path reference, int times)
+    private static StandardRun run(Workplace place, Kata kata, StandardProgram submission, Path reference, int times)
             throws IOException, InterruptedException {
         Path engine = submission.folder().resolve("threads.jar");
         EngineJar.write(engine);
@@ -186,28 +161,17 @@ public final class KataJudge {
         command.addAll(OPTIONS);
         command.addAll(List.of("-cp", ENGINE.toString(), Main.class.getName()));
         command.addAll(List.of(PROGRAM.toString(), REFERENCE.toString(), "" + times));
-        var explorer =
-                new StandardProgram(
-                        command,
-                        mounts,
-                        submission.home(),
-                        submission.environment(),
-                        submission.overheadBytes(),
-                        submission.threads(),
-                        submission.folder());
-        String programs =
-                kata.programs().stream().map(KataJudge::line).collect(Collectors.joining());
-        var launch =
-                new Launch(
-                        explorer,
-                        List.of(),
-                        List.of(),
-                        Optional.empty(),
-                        allowance(MEMORY_BYTES, times));
-        return place.runner()
-                .run(
-                        launch,
-                        in -> in.write(programs.getBytes(java.nio.charset.StandardCharsets.UTF_8)));
+        var explorer = new StandardProgram(
+                command,
+                mounts,
+                submission.home(),
+                submission.environment(),
+                submission.overheadBytes(),
+                submission.threads(),
+                submission.folder());
+        String programs = kata.programs().stream().map(KataJudge::line).collect(Collectors.joining());
+        var launch = new Launch(explorer, List.of(), List.of(), Optional.empty(), allowance(MEMORY_BYTES, times));
+        return place.runner().run(launch, in -> in.write(programs.getBytes(java.nio.charset.StandardCharsets.UTF_8)));
     }
 
     /// What [Main] reads about a program.

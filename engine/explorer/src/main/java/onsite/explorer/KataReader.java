@@ -54,8 +54,7 @@ final class KataReader {
             var names = new HashMap<String, String>();
             knownAs.flatMap(YamlValue::entries)
                     .orElse(Map.of())
-                    .forEach((ours, theirs) ->
-                            theirs.text().ifPresent(name -> names.put(ours, name)));
+                    .forEach((ours, theirs) -> theirs.text().ifPresent(name -> names.put(ours, name)));
             return names;
         }
     }
@@ -81,15 +80,11 @@ final class KataReader {
         Path markdown = path.resolve("statement.md");
         try {
             Folder folder = Folder.open(path);
-            Optional<KataFile> file =
-                    binder(diagnostics, yaml).read(folder.read("kata.yaml"), KataFile.class);
+            Optional<KataFile> file = binder(diagnostics, yaml).read(folder.read("kata.yaml"), KataFile.class);
             String statement = folder.read("statement.md");
             Matcher starter = STARTER.matcher(statement);
             if (!starter.find()) {
-                diagnostics.add(
-                        markdown,
-                        0,
-                        "the given code is missing: add a block that opens with ```java");
+                diagnostics.add(markdown, 0, "the given code is missing: add a block that opens with ```java");
                 return Optional.empty();
             }
             if (!STORY.matcher(statement).find()) {
@@ -108,28 +103,25 @@ final class KataReader {
             }
             KataFile kata = file.get();
             ProgramEntry.Shared shared = kata.shared(statement);
-            var java =
-                    new Kata(
-                            new Slug(path.getFileName().toString()),
-                            Language.JAVA,
-                            kata.name,
-                            kata.aliases,
-                            kata.difficulty,
-                            kata.topics,
-                            kata.minutes,
-                            kata.type,
-                            kata.namesElsewhere(),
-                            ProgramEntry.programs(kata.programs, Language.JAVA, shared),
-                            statement,
-                            starter.group(1),
-                            given,
-                            reference,
-                            correct,
-                            broken,
-                            List.of());
-            return Optional.of(
-                    java.with(
-                            translations(java, kata.programs, shared, path, folder, diagnostics)));
+            var java = new Kata(
+                    new Slug(path.getFileName().toString()),
+                    Language.JAVA,
+                    kata.name,
+                    kata.aliases,
+                    kata.difficulty,
+                    kata.topics,
+                    kata.minutes,
+                    kata.type,
+                    kata.namesElsewhere(),
+                    ProgramEntry.programs(kata.programs, Language.JAVA, shared),
+                    statement,
+                    starter.group(1),
+                    given,
+                    reference,
+                    correct,
+                    broken,
+                    List.of());
+            return Optional.of(java.with(translations(java, kata.programs, shared, path, folder, diagnostics)));
         } catch (UnreadableException e) {
             diagnostics.add(path, e);
             return Optional.empty();
@@ -160,11 +152,8 @@ final class KataReader {
             if (folder.has(language.id())) {
                 Folder own = folder.folder(language.id());
                 List<Kata.Program> common = ProgramEntry.programs(entries, language, shared);
-                var programs =
-                        new ArrayList<>(
-                                language == Language.GO
-                                        ? GoKata.programs(common)
-                                        : PythonKata.programs(common));
+                var programs = new ArrayList<>(
+                        language == Language.GO ? GoKata.programs(common) : PythonKata.programs(common));
                 if (own.has(PROGRAMS)) {
                     binder(diagnostics, path.resolve(language.id()).resolve(PROGRAMS))
                             .read(own.read(PROGRAMS), ProgramsFile.class)
@@ -184,10 +173,9 @@ final class KataReader {
             for (String name : folder.names()) {
                 String source = folder.read(name);
                 Matcher about = ABOUT.matcher(source);
-                Kata.Version version =
-                        about.lookingAt()
-                                ? new Kata.Version(about.group(1), source.substring(about.end()))
-                                : new Kata.Version("", source);
+                Kata.Version version = about.lookingAt()
+                        ? new Kata.Version(about.group(1), source.substring(about.end()))
+                        : new Kata.Version("", source);
                 versions.add(name.startsWith(REFERENCE) ? 0 : versions.size(), version);
             }
         }

@@ -25,10 +25,9 @@ public sealed interface KataResult {
     record Undecided(String reason) implements KataResult {
         /// @param error of our test program or scheduler
         static Undecided ownFault(String error) {
-            return new Undecided(
-                    "Onsite failed while it was testing your class, so there's no verdict. The bug"
-                            + " is in Onsite, not in your code: "
-                            + error);
+            return new Undecided("Onsite failed while it was testing your class, so there's no verdict. The bug"
+                    + " is in Onsite, not in your code: "
+                    + error);
         }
     }
 
@@ -57,8 +56,7 @@ public sealed interface KataResult {
         /// What happened, what should have happened, and the promise.
         String message() {
             return (sentence + " " + should).strip()
-                    + (promise.isEmpty() ? "" : " Broken promise: \"" + promise + "\"")
-                            .replace('\n', ' ');
+                    + (promise.isEmpty() ? "" : " Broken promise: \"" + promise + "\"").replace('\n', ' ');
         }
     }
 

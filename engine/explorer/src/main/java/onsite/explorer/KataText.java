@@ -18,27 +18,18 @@ final class KataText {
             case Passed(int orders) -> "Passed. We tried " + orders + " orders of threads.";
             case Undecided(String reason) -> "Undecided. " + reason;
             case Rejected(var messages) ->
-                    messages.stream()
-                            .map(message ->
-                                    message.file()
-                                            + ":"
-                                            + message.line()
-                                            + ": "
-                                            + message.message())
-                            .collect(Collectors.joining("\n"));
+                messages.stream()
+                        .map(message -> message.file() + ":" + message.line() + ": " + message.message())
+                        .collect(Collectors.joining("\n"));
             case Failed failed ->
-                    failed.name()
-                            + ". "
-                            + failed.message()
-                            + "\n"
-                            + failed.program().about()
-                            + "\n"
-                            + failed.steps().stream()
-                                    .map(KataText::line)
-                                    .collect(Collectors.joining())
-                            + failed.stuck().stream()
-                                    .map(KataText::line)
-                                    .collect(Collectors.joining());
+                failed.name()
+                        + ". "
+                        + failed.message()
+                        + "\n"
+                        + failed.program().about()
+                        + "\n"
+                        + failed.steps().stream().map(KataText::line).collect(Collectors.joining())
+                        + failed.stuck().stream().map(KataText::line).collect(Collectors.joining());
         };
     }
 
@@ -47,9 +38,8 @@ final class KataText {
     }
 
     private static String line(Stuck stuck) {
-        String what =
-                "waits forever"
-                        + stuck.lock().map(lock -> " for a lock of " + lock.holder()).orElse("");
+        String what = "waits forever"
+                + stuck.lock().map(lock -> " for a lock of " + lock.holder()).orElse("");
         return row(stuck.thread(), what, stuck.place());
     }
 

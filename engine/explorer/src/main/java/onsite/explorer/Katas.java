@@ -33,11 +33,9 @@ public record Katas(SortedMap<Slug, Kata> katas, List<Diagnostic> diagnostics) {
                 for (String name : threads.names()) {
                     Path folder = contentRoot.resolve(THREADS).resolve(name);
                     if (Slug.isSlug(name) && threads.isFolder(name)) {
-                        KataReader.read(folder, diagnostics)
-                                .ifPresent(kata -> katas.put(kata.slug(), kata));
+                        KataReader.read(folder, diagnostics).ifPresent(kata -> katas.put(kata.slug(), kata));
                     } else {
-                        diagnostics.add(
-                                folder, 0, "a kata is a folder with a name like bounded-queue");
+                        diagnostics.add(folder, 0, "a kata is a folder with a name like bounded-queue");
                     }
                 }
             }

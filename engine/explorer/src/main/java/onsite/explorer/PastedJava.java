@@ -11,8 +11,7 @@ import onsite.harness.BareCode;
 final class PastedJava {
     private static final Pattern PACKAGE = Pattern.compile("\\bpackage\\s+[\\w.\\s]+;");
     private static final Pattern PUBLIC =
-            Pattern.compile(
-                    "\\bpublic(?=\\s+(final\\s+|abstract\\s+)?(class|record|interface|enum)\\b)");
+            Pattern.compile("\\bpublic(?=\\s+(final\\s+|abstract\\s+)?(class|record|interface|enum)\\b)");
 
     private static final String IMPORTS =
             "import java.util.*; import java.util.concurrent.*; import java.util.concurrent.atomic.*;"

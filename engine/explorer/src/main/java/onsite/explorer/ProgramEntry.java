@@ -33,8 +33,7 @@ record ProgramEntry(
     /// What the programs of a kata have in common.
     record Shared(String statement, Promises promises, Glossary words) {}
 
-    static List<Kata.Program> programs(
-            List<ProgramEntry> entries, Language language, Shared shared) {
+    static List<Kata.Program> programs(List<ProgramEntry> entries, Language language, Shared shared) {
         return entries.stream()
                 .filter(entry -> !entry.except.contains(language))
                 .flatMap(entry -> entry.programs(shared).stream())
@@ -45,12 +44,10 @@ record ProgramEntry(
         var calls = new LinkedHashMap<String, List<String>>();
         threads.entries()
                 .orElse(Map.of())
-                .forEach((name, value) ->
-                        value.text().ifPresent(text -> calls.put(name, ProgramSource.calls(text))));
-        Promises promises =
-                promise.map(value -> Promises.read(value, shared.statement))
-                        .orElse(Promises.NONE)
-                        .before(shared.promises.withCrashes(shared.statement));
+                .forEach((name, value) -> value.text().ifPresent(text -> calls.put(name, ProgramSource.calls(text))));
+        Promises promises = promise.map(value -> Promises.read(value, shared.statement))
+                .orElse(Promises.NONE)
+                .before(shared.promises.withCrashes(shared.statement));
         Glossary glossary = words.map(Glossary::read).orElse(Glossary.NONE).before(shared.words);
         if (pick.isEmpty()) {
             return List.of(program(calls, promises, glossary));
@@ -60,11 +57,9 @@ record ProgramEntry(
                 .toList();
     }
 
-    private Kata.Program program(
-            Map<String, List<String>> calls, Promises promises, Glossary glossary) {
+    private Kata.Program program(Map<String, List<String>> calls, Promises promises, Glossary glossary) {
         List<String> last = afterwards.map(ProgramSource::calls).orElse(List.of());
-        Kata.Depth depth =
-                large ? Kata.Depth.LARGE : pick.isPresent() ? Kata.Depth.PICKED : Kata.Depth.FULL;
+        Kata.Depth depth = large ? Kata.Depth.LARGE : pick.isPresent() ? Kata.Depth.PICKED : Kata.Depth.FULL;
         return new Kata.Program(about, create, calls, last, prints, depth, promises, glossary);
     }
 
@@ -91,25 +86,22 @@ record ProgramEntry(
     }
 
     void check(Lines lines) {
-        threads.entries()
-                .ifPresent(all -> {
-                    if (all.isEmpty()) {
-                        threads.mistake("a program needs a thread");
-                    }
-                    all.forEach((name, calls) -> {
-                        if (!THREAD.matcher(name).matches()) {
-                            calls.mistake(
-                                    name
-                                            + " can't name a thread: write a short name that starts"
-                                            + " with a capital letter, such as P1");
-                        }
-                    });
-                });
+        threads.entries().ifPresent(all -> {
+            if (all.isEmpty()) {
+                threads.mistake("a program needs a thread");
+            }
+            all.forEach((name, calls) -> {
+                if (!THREAD.matcher(name).matches()) {
+                    calls.mistake(name
+                            + " can't name a thread: write a short name that starts"
+                            + " with a capital letter, such as P1");
+                }
+            });
+        });
         try {
             prints.ifPresent(Pattern::compile);
         } catch (PatternSyntaxException e) {
-            lines.of(this, "prints")
-                    .mistake("this isn't a valid regular expression: " + e.getDescription());
+            lines.of(this, "prints").mistake("this isn't a valid regular expression: " + e.getDescription());
         }
     }
 }

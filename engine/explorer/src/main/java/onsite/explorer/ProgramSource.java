@@ -10,8 +10,7 @@ final class ProgramSource {
     static final String CLASS = "OnsitePrograms";
     static final String FILE = CLASS + ".java";
 
-    private static final String BEGINNING =
-            """
+    private static final String BEGINNING = """
             import java.util.*;
             import java.util.concurrent.*;
             import java.util.concurrent.atomic.*;
@@ -74,10 +73,9 @@ final class ProgramSource {
             source.append(program(i, setup, threads(program, calls.get(setup))));
         }
         for (int i = 0; i < setups.size(); i++) {
-            String all =
-                    calls.get(i).stream()
-                            .map(call -> "call(" + literal(call) + ", () -> " + call + ")")
-                            .collect(Collectors.joining(",\n"));
+            String all = calls.get(i).stream()
+                    .map(call -> "call(" + literal(call) + ", () -> " + call + ")")
+                    .collect(Collectors.joining(",\n"));
             source.append(setup(i, setups.get(i), all));
         }
         return source.append("}\n").toString();
@@ -89,8 +87,7 @@ final class ProgramSource {
         %s;
         return List.of(%s);
         }
-        """
-                .formatted(number, create, calls);
+        """.formatted(number, create, calls);
     }
 
     private static String program(int number, int setup, String threads) {
@@ -100,21 +97,18 @@ final class ProgramSource {
         var threads = new LinkedHashMap<String, List<Map.Entry<String, Callable<Object>>>>();
         %sreturn threads;
         }
-        """
-                .formatted(number, setup, threads);
+        """.formatted(number, setup, threads);
     }
 
     /// @param known calls of the program's setup; gets those that are new
     private static String threads(Kata.Program program, List<String> known) {
         var source = new StringBuilder();
-        program.inOrder()
-                .forEach((name, calls) -> {
-                    String picked =
-                            calls.stream()
-                                    .map(call -> "calls.get(" + indexAdding(known, call) + ")")
-                                    .collect(Collectors.joining(", "));
-                    source.append("threads.put(" + literal(name) + ", List.of(" + picked + "));\n");
-                });
+        program.inOrder().forEach((name, calls) -> {
+            String picked = calls.stream()
+                    .map(call -> "calls.get(" + indexAdding(known, call) + ")")
+                    .collect(Collectors.joining(", "));
+            source.append("threads.put(" + literal(name) + ", List.of(" + picked + "));\n");
+        });
         return source.toString();
     }
 

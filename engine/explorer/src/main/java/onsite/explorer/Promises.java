@@ -32,8 +32,7 @@ public record Promises(List<Rule> rules) {
         }
 
         private String text() {
-            return (promises.size() == 1 ? "" : "At least one of these:\n")
-                    + String.join("\n", promises);
+            return (promises.size() == 1 ? "" : "At least one of these:\n") + String.join("\n", promises);
         }
 
         private boolean fits(String bug, String sentence) {
@@ -47,13 +46,12 @@ public record Promises(List<Rule> rules) {
                 case "race" -> bug.equals("Data race");
                 case "early" -> sentence.contains("should wait");
                 case "crashes" ->
-                        (bug.equals("Exception") || bug.equals("Panic"))
-                                && !sentence.contains("takes up memory");
+                    (bug.equals("Exception") || bug.equals("Panic")) && !sentence.contains("takes up memory");
                 default ->
-                        (bug + ". " + sentence)
-                                .replace("_", "")
-                                .toLowerCase(Locale.ROOT)
-                                .contains(symptom.toLowerCase(Locale.ROOT));
+                    (bug + ". " + sentence)
+                            .replace("_", "")
+                            .toLowerCase(Locale.ROOT)
+                            .contains(symptom.toLowerCase(Locale.ROOT));
             };
         }
     }
@@ -70,11 +68,10 @@ public record Promises(List<Rule> rules) {
                 value.isMapping() ? value.entries().orElse(Map.of()) : Map.of(OTHERWISE, value);
         var rules = new ArrayList<Rule>();
         bySymptom.forEach((symptom, names) -> {
-            List<String> promises =
-                    names.text().stream()
-                            .flatMap(text -> Stream.of(text.split(" \\| ")))
-                            .flatMap(text -> promise(names, text, statement).stream())
-                            .toList();
+            List<String> promises = names.text().stream()
+                    .flatMap(text -> Stream.of(text.split(" \\| ")))
+                    .flatMap(text -> promise(names, text, statement).stream())
+                    .toList();
             if (!promises.isEmpty()) {
                 rules.add(new Rule(symptom, promises));
             }
@@ -88,11 +85,9 @@ public record Promises(List<Rule> rules) {
         var crashes = new ArrayList<Rule>();
         comments(statement)
                 .forEach((method, comment) ->
-                        crashes.add(
-                                new Rule(
-                                        "crashes + ." + method + "(",
-                                        List.of(method + ": " + comment))));
-        List<Rule> own = rules.stream().filter(rule -> rule.symptom.equals("crashes")).toList();
+                        crashes.add(new Rule("crashes + ." + method + "(", List.of(method + ": " + comment))));
+        List<Rule> own =
+                rules.stream().filter(rule -> rule.symptom.equals("crashes")).toList();
         return rules.isEmpty()
                 ? this
                 : new Promises(own).before(new Promises(crashes)).before(this);
@@ -101,9 +96,7 @@ public record Promises(List<Rule> rules) {
     /// The comments in the given code, by method.
     private static Map<String, String> comments(String statement) {
         var comments = new LinkedHashMap<String, String>();
-        METHOD.matcher(statement)
-                .results()
-                .forEach(each -> comments.put(each.group(2), prose(each.group(1))));
+        METHOD.matcher(statement).results().forEach(each -> comments.put(each.group(2), prose(each.group(1))));
         return comments;
     }
 
@@ -125,11 +118,10 @@ public record Promises(List<Rule> rules) {
                     .findFirst()
                     .or(() -> Optional.of(text));
         }
-        value.mistake(
-                "the statement doesn't promise \""
-                        + text
-                        + "\": quote one of its sentences, or use one of "
-                        + String.join(", ", listed.keySet()));
+        value.mistake("the statement doesn't promise \""
+                + text
+                + "\": quote one of its sentences, or use one of "
+                + String.join(", ", listed.keySet()));
         return Optional.empty();
     }
 
@@ -138,10 +130,8 @@ public record Promises(List<Rule> rules) {
         var listed = new LinkedHashMap<String, String>();
         BULLET.matcher(statement)
                 .results()
-                .forEach(each ->
-                        listed.put(
-                                each.group(1),
-                                each.group(1) + ": " + each.group(2).replace("`", "")));
+                .forEach(each -> listed.put(
+                        each.group(1), each.group(1) + ": " + each.group(2).replace("`", "")));
         return listed;
     }
 
@@ -158,6 +148,9 @@ public record Promises(List<Rule> rules) {
     /// @param bug its name, such as `Deadlock`
     /// @param sentence what happened
     Optional<String> broken(String bug, String sentence) {
-        return rules.stream().filter(rule -> rule.fits(bug, sentence)).map(Rule::text).findFirst();
+        return rules.stream()
+                .filter(rule -> rule.fits(bug, sentence))
+                .map(Rule::text)
+                .findFirst();
     }
 }

@@ -17,52 +17,42 @@ import onsite.workshop.run.Launch;
 final class PythonJudge {
     private static final long MEMORY_BYTES = 256L << 20;
     private static final String MAIN = "explore.py";
-    private static final EngineSource ENGINE =
-            new EngineSource(
-                    "python",
-                    List.of(
-                            MAIN,
-                            "asyncio_standins.py",
-                            "diagnosis.py",
-                            "execution.py",
-                            "futures.py",
-                            "program.py",
-                            "progress.py",
-                            "search.py",
-                            "sequences.py",
-                            "standins.py",
-                            "tasks.py",
-                            "weaver.py",
-                            "wording.py"));
+    private static final EngineSource ENGINE = new EngineSource(
+            "python",
+            List.of(
+                    MAIN,
+                    "asyncio_standins.py",
+                    "diagnosis.py",
+                    "execution.py",
+                    "futures.py",
+                    "program.py",
+                    "progress.py",
+                    "search.py",
+                    "sequences.py",
+                    "standins.py",
+                    "tasks.py",
+                    "weaver.py",
+                    "wording.py"));
 
     private PythonJudge() {}
 
     /// @param times how many times to explore it, each time in another order
-    static KataJudge.Repeated judge(
-            Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
+    static KataJudge.Repeated judge(Workplace place, Kata kata, Map<String, String> files, int times, Progress progress)
             throws IOException, InterruptedException {
         Optional<String> missing = place.languages().of(Language.PYTHON).missing();
         if (missing.isPresent()) {
             return KataJudge.Repeated.undecided("Python is missing: " + missing.get() + ".", times);
         }
         byte[] task = ExplorationTask.json(kata, files, times, PythonJudge::program);
-        return switch (place.languages()
-                .of(Language.PYTHON)
-                .build(sources(), Optional.of(MAIN), MEMORY_BYTES)) {
+        return switch (place.languages().of(Language.PYTHON).build(sources(), Optional.of(MAIN), MEMORY_BYTES)) {
             case Compilation.Rejected(var messages) ->
-                    throw new IOException(messages.getFirst().message());
+                throw new IOException(messages.getFirst().message());
             case Compilation.Done(StandardProgram explorer) -> {
                 try (explorer) {
                     progress.running(0);
-                    var launch =
-                            new Launch(
-                                    explorer,
-                                    List.of(),
-                                    List.of(),
-                                    Optional.empty(),
-                                    KataJudge.allowance(MEMORY_BYTES, times));
-                    yield new Report(kata, files)
-                            .read(place.runner().run(launch, in -> in.write(task)));
+                    var launch = new Launch(
+                            explorer, List.of(), List.of(), Optional.empty(), KataJudge.allowance(MEMORY_BYTES, times));
+                    yield new Report(kata, files).read(place.runner().run(launch, in -> in.write(task)));
                 }
             }
         };
@@ -70,10 +60,7 @@ final class PythonJudge {
 
     private static SortedMap<String, String> sources() throws IOException {
         return ENGINE.withLimits(
-                "py",
-                "",
-                "%s = %s",
-                name -> name.replaceAll("([A-Z])", "_$1").toUpperCase(Locale.ROOT));
+                "py", "", "%s = %s", name -> name.replaceAll("([A-Z])", "_$1").toUpperCase(Locale.ROOT));
     }
 
     private static Map<String, Object> program(Kata.Program program) {

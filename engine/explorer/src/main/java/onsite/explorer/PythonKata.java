@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
 /// programs if translating them isn't enough.
 final class PythonKata {
     private static final Pattern TEXT = Pattern.compile("\"([\\w ]+)\" \\+ (\\w+)");
-    private static final Pattern DECLARATION =
-            Pattern.compile("\\b(var|[A-Z]\\w*(<[\\w, ]*>)?) (?=\\w+ =)");
+    private static final Pattern DECLARATION = Pattern.compile("\\b(var|[A-Z]\\w*(<[\\w, ]*>)?) (?=\\w+ =)");
     private static final Pattern NEW = Pattern.compile("\\bnew (\\w+)(<[\\w, ]*>)?\\(");
     private static final Pattern LIST = Pattern.compile("List\\.of\\(([^()]*)\\)");
     private static final Pattern BLOCK = Pattern.compile("(\\(\\)|\\w+) -> \\{ ?(.*?) ?\\}");
@@ -24,20 +23,21 @@ final class PythonKata {
 
     /// Also those that interrupt a thread: they cancel tasks of asyncio.
     static List<Kata.Program> programs(List<Kata.Program> java) {
-        return java.stream().map(program -> program.translated(PythonKata::translated)).toList();
+        return java.stream()
+                .map(program -> program.translated(PythonKata::translated))
+                .toList();
     }
 
     /// Translates the few expressions that programs consist of, such as `lock.lockRead()` or `var
     /// queue = new BoundedQueue<String>(1)`. `program.py` and `tasks.py` define `Meeting` and
     /// `fail`.
     static String translated(String java) {
-        String python =
-                java.replace("new Phaser(", "Meeting(")
-                        .replace("arriveAndAwaitAdvance", "wait")
-                        .replace("mustForget(", "must_forget(")
-                        .replace(".await(", ".wait(")
-                        .replace("throw new IllegalStateException()", "fail()")
-                        .replace("\"\" + ", "");
+        String python = java.replace("new Phaser(", "Meeting(")
+                .replace("arriveAndAwaitAdvance", "wait")
+                .replace("mustForget(", "must_forget(")
+                .replace(".await(", ".wait(")
+                .replace("throw new IllegalStateException()", "fail()")
+                .replace("\"\" + ", "");
         python = TEXT.matcher(python).replaceAll("f\"$1{$2}\"");
         python = DECLARATION.matcher(python).replaceAll("");
         python = NEW.matcher(python).replaceAll("$1(");

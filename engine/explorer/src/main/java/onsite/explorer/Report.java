@@ -36,19 +36,16 @@ final class Report {
 
     KataJudge.Repeated read(StandardRun run) throws IOException {
         if (!run.endedByItself()) {
-            var endless =
-                    new Undecided(
-                            "Your code didn't come to an end. Look for a loop that never stops.");
+            var endless = new Undecided("Your code didn't come to an end. Look for a loop that never stops.");
             return new KataJudge.Repeated(endless, 1, cpu(run));
         }
         List<String[]> lines =
                 run.output().text().lines().map(line -> line.split("\t", -1)).toList();
         if (lines.isEmpty()) {
-            throw new IOException(
-                    "the exploration of "
-                            + kata.slug()
-                            + " failed: "
-                            + run.errors().beginning(2_000));
+            throw new IOException("the exploration of "
+                    + kata.slug()
+                    + " failed: "
+                    + run.errors().beginning(2_000));
         }
         String[] first = lines.getFirst();
         int same = Integer.parseInt(lines.getLast()[1]);
@@ -63,8 +60,7 @@ final class Report {
     private KataResult result(String[] first, List<String[]> lines) throws IOException {
         return switch (first[0]) {
             case "passed" -> new Passed(Integer.parseInt(first[1]));
-            case "rejected" ->
-                    rejected(Integer.parseInt(first[1]), Integer.parseInt(first[2]), first[3]);
+            case "rejected" -> rejected(Integer.parseInt(first[1]), Integer.parseInt(first[2]), first[3]);
             case "misfit" -> rejected(0, 0, Judgement.MISFIT + first[1]);
             case "unsupported" -> new Undecided(unsupported(first[1], first[2]));
             case "own fault" -> Undecided.ownFault(first[1]);
@@ -84,10 +80,7 @@ final class Report {
             return what;
         }
         String line = where.substring(where.indexOf(':') + 1);
-        return "Onsite can't check code that uses "
-                + what
-                + (line.isEmpty() ? "" : " (line " + line + ")")
-                + " yet.";
+        return "Onsite can't check code that uses " + what + (line.isEmpty() ? "" : " (line " + line + ")") + " yet.";
     }
 
     private Failed failed(String[] first, List<String[]> lines) {
@@ -96,21 +89,15 @@ final class Report {
         for (String[] line : lines) {
             if (line[0].equals("step")) {
                 Optional<Variable> variable =
-                        line[4].isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(new Variable(line[4], line[5]));
+                        line[4].isEmpty() ? Optional.empty() : Optional.of(new Variable(line[4], line[5]));
                 Place place = place(line[2], line[3]);
                 // The only variable that such a program reads is the clock it hands over.
-                String what =
-                        place.line() == 0 && program(first).create().contains("time.get()")
-                                ? line[3].replaceFirst("^reads (\\d+)$", "reads the clock: $1")
-                                : line[3];
+                String what = place.line() == 0 && program(first).create().contains("time.get()")
+                        ? line[3].replaceFirst("^reads (\\d+)$", "reads the clock: $1")
+                        : line[3];
                 steps.add(new Step(line[1], place, what, variable));
             } else if (line[0].equals("stuck")) {
-                Optional<Lock> lock =
-                        line[4].isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(new Lock(line[5], line[4]));
+                Optional<Lock> lock = line[4].isEmpty() ? Optional.empty() : Optional.of(new Lock(line[5], line[4]));
                 stuck.add(new Stuck(line[1], place(line[2], line[3]), line[3], lock));
             }
         }
@@ -122,22 +109,12 @@ final class Report {
     }
 
     private static Failed worded(
-            String[] first,
-            List<String[]> lines,
-            Kata.Program program,
-            List<Step> steps,
-            List<Stuck> stuck) {
+            String[] first, List<String[]> lines, Kata.Program program, List<Step> steps, List<Stuck> stuck) {
         var facts = new HashMap<String, List<String>>();
         lines.forEach(line -> facts.put(line[0], List.of(line).subList(1, line.length)));
         var words = FailureWords.of(program, first[2], first[3], facts, steps, stuck);
         return new Failed(
-                words.name(),
-                words.happened(),
-                words.should(),
-                words.promise(),
-                program,
-                words.steps(),
-                stuck);
+                words.name(), words.happened(), words.should(), words.promise(), program, words.steps(), stuck);
     }
 
     /// One thread was enough to find it.
@@ -160,12 +137,14 @@ final class Report {
         }
         String file = where.substring(0, colon);
         int line = Integer.parseInt(where.substring(colon + 1));
-        List<String> source =
-                files.getOrDefault(file, kata.given().getOrDefault(file, "")).lines().toList();
+        List<String> source = files.getOrDefault(file, kata.given().getOrDefault(file, ""))
+                .lines()
+                .toList();
         if (what.startsWith("lock") || what.endsWith("the lock")) {
             line = synchronizedLine(source, line);
         }
-        return new Place(file, line, line > source.size() ? "" : source.get(line - 1).strip());
+        return new Place(
+                file, line, line > source.size() ? "" : source.get(line - 1).strip());
     }
 
     /// A `synchronized` method takes the lock before its first line.

@@ -27,15 +27,13 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
     String evidence(String bug) {
         return switch (bug) {
                     case "Lost wake-up" ->
-                            stuck.size() == 1
-                                    ? " Nobody wakes it after it starts to wait."
-                                    : " Nobody wakes them after they start to wait.";
+                        stuck.size() == 1
+                                ? " Nobody wakes it after it starts to wait."
+                                : " Nobody wakes them after they start to wait.";
                     case "Lost update" -> overwritten();
                     case "Endless wait" ->
-                            about(
-                                            each -> waitsForSignal(each) && wasWoken(each),
-                                            "woke up, but went back to waiting.")
-                                    + reasons();
+                        about(each -> waitsForSignal(each) && wasWoken(each), "woke up, but went back to waiting.")
+                                + reasons();
                     default -> "";
                 }
                 + barriers();
@@ -46,8 +44,7 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
                 .map(this::reason)
                 .filter(reason -> !reason.isEmpty())
                 .distinct()
-                .map(reason ->
-                        about(each -> reason(each).equals(reason), "got stuck " + reason + "."))
+                .map(reason -> about(each -> reason(each).equals(reason), "got stuck " + reason + "."))
                 .collect(Collectors.joining());
     }
 
@@ -61,7 +58,7 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
         }
         return switch (thread.action()) {
             case "join", "result", "get", "invokeAll", "awaitTermination", "shutdown" ->
-                    "waiting for another thread's work";
+                "waiting for another thread's work";
             case "acquire", "acquireUninterruptibly" -> "waiting for a semaphore";
             case "Wait" -> "waiting for a WaitGroup";
             case "send" -> "sending to a channel";
@@ -77,9 +74,8 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
                     .add(meetings.get(i));
         }
         return arrived.entrySet().stream()
-                .map(each ->
-                        " The test has a barrier that opens once %s threads reach it, but only %s got there."
-                                .formatted(each.getKey().getLast(), names(each.getValue())))
+                .map(each -> " The test has a barrier that opens once %s threads reach it, but only %s got there."
+                        .formatted(each.getKey().getLast(), names(each.getValue())))
                 .collect(Collectors.joining());
     }
 
@@ -110,9 +106,7 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
 
     private String about(Predicate<Stuck> which, String words) {
         List<String> threads = stuck.stream().filter(which).map(Stuck::thread).toList();
-        return threads.isEmpty()
-                ? ""
-                : " " + names(threads).replaceFirst("^the ", "The ") + " " + words;
+        return threads.isEmpty() ? "" : " " + names(threads).replaceFirst("^the ", "The ") + " " + words;
     }
 
     private static String names(List<String> threads) {
@@ -136,9 +130,8 @@ record Waiting(List<Step> steps, List<Stuck> stuck, List<String> meetings) {
     /// Whether it woke up in the line where it waits now.
     private boolean wasWoken(Stuck thread) {
         return steps.stream()
-                .anyMatch(step ->
-                        step.thread().equals(thread.thread())
-                                && step.what().equals("wakes up")
-                                && step.place().line() == thread.place().line());
+                .anyMatch(step -> step.thread().equals(thread.thread())
+                        && step.what().equals("wakes up")
+                        && step.place().line() == thread.place().line());
     }
 }

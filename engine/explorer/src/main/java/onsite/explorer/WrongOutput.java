@@ -30,18 +30,16 @@ final class WrongOutput {
     private final int right;
 
     /// @param expected what the reference prints, which may be one of several right outputs
-    WrongOutput(
-            Kata.Program program, List<String> printed, List<String> expected, List<Step> steps) {
+    WrongOutput(Kata.Program program, List<String> printed, List<String> expected, List<Step> steps) {
         this.program = program;
         this.printed = printed;
         this.expected = expected;
         this.steps = steps;
         this.allowed = program.prints().map(Pattern::compile);
-        List<Integer> found =
-                IntStream.range(0, steps.size())
-                        .filter(i -> steps.get(i).what().startsWith(PRINTS))
-                        .boxed()
-                        .toList();
+        List<Integer> found = IntStream.range(0, steps.size())
+                .filter(i -> steps.get(i).what().startsWith(PRINTS))
+                .boxed()
+                .toList();
         this.printing = found.size() == printed.size() ? found : List.of();
         int count = 0;
         while (count < printed.size() && canFollow(count, printed.get(count))) {
@@ -72,16 +70,13 @@ final class WrongOutput {
     /// Pairs of words for the start and end of a callback, if that's all that several threads
     /// print. The pairs may come in any order, but must not overlap.
     private List<List<String>> callbacks() {
-        List<List<String>> pairs =
-                IntStream.range(0, expected.size() / 2)
-                        .mapToObj(i -> expected.subList(2 * i, 2 * i + 2))
-                        .toList();
-        boolean fits =
-                program.threads().size() > 1
-                        && pairs.stream()
-                                .allMatch(pair ->
-                                        pair.getFirst().endsWith("starts")
-                                                && pair.getLast().endsWith("ends"));
+        List<List<String>> pairs = IntStream.range(0, expected.size() / 2)
+                .mapToObj(i -> expected.subList(2 * i, 2 * i + 2))
+                .toList();
+        boolean fits = program.threads().size() > 1
+                && pairs.stream()
+                        .allMatch(pair -> pair.getFirst().endsWith("starts")
+                                && pair.getLast().endsWith("ends"));
         return fits ? pairs : List.of();
     }
 
@@ -112,19 +107,13 @@ final class WrongOutput {
                     ? "The threads finish without printing anything."
                     : prints(0, "The test") + (printed.size() == 1 ? "." : " first.");
         }
-        String before =
-                right == 1
-                        ? prints(0, "The test")
-                        : "The output so far is \""
-                                + (right > WORDS_MAX ? "… " : "")
-                                + String.join(
-                                        ", ",
-                                        printed.subList(Math.max(0, right - WORDS_MAX), right))
-                                + "\"";
-        return before
-                + ". Then "
-                + (right == printed.size() ? "the output stops" : prints(right, "the test"))
-                + ".";
+        String before = right == 1
+                ? prints(0, "The test")
+                : "The output so far is \""
+                        + (right > WORDS_MAX ? "… " : "")
+                        + String.join(", ", printed.subList(Math.max(0, right - WORDS_MAX), right))
+                        + "\"";
+        return before + ". Then " + (right == printed.size() ? "the output stops" : prints(right, "the test")) + ".";
     }
 
     String should() {
@@ -134,10 +123,7 @@ final class WrongOutput {
         }
         int later = later();
         // A word that occurs several times may belong to another event.
-        boolean isLate =
-                later >= 0
-                        && next.size() == 1
-                        && Collections.frequency(expected, next.getFirst()) == 1;
+        boolean isLate = later >= 0 && next.size() == 1 && Collections.frequency(expected, next.getFirst()) == 1;
         boolean repeats = right > 0 && next.equals(List.of(printed.get(right - 1)));
         return "Expected at that point: "
                 + (repeats ? "another " : "")
@@ -186,7 +172,10 @@ final class WrongOutput {
         return "\""
                 + word
                 + "\""
-                + program.words().meaning(word).map(meaning -> " (" + meaning + ")").orElse("");
+                + program.words()
+                        .meaning(word)
+                        .map(meaning -> " (" + meaning + ")")
+                        .orElse("");
     }
 
     private String event(String word) {

@@ -44,11 +44,10 @@ final class DetectionTable {
     }
 
     private static String slowest(List<Row> some) {
-        Duration slowest =
-                some.stream()
-                        .map(row -> row.version.cpu())
-                        .max(Duration::compareTo)
-                        .orElse(Duration.ZERO);
+        Duration slowest = some.stream()
+                .map(row -> row.version.cpu())
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
         return "%.1f s".formatted(slowest.toMillis() / 1000.0);
     }
 
@@ -64,22 +63,17 @@ final class DetectionTable {
         text.append("| what the candidate reads | broken versions | found | slowest |\n");
         text.append("|---|--:|--:|--:|\n");
         grouped(false, Row::found)
-                .forEach((name, some) ->
-                        text.append(
-                                "| %s | %d | %s | %s |%n"
-                                        .formatted(name, some.size(), share(some), slowest(some))));
+                .forEach((name, some) -> text.append(
+                        "| %s | %d | %s | %s |%n".formatted(name, some.size(), share(some), slowest(some))));
         text.append("\n| kata | broken ones found | correct ones passed | slowest |\n");
         text.append("|---|--:|--:|--:|\n");
         Map<String, List<Row>> correct = grouped(true, Row::kata);
-        grouped(false, Row::kata)
-                .forEach((kata, broken) -> {
-                    List<Row> passed = correct.getOrDefault(kata, List.of());
-                    var all = new ArrayList<>(broken);
-                    all.addAll(passed);
-                    text.append(
-                            "| %s | %s | %s | %s |%n"
-                                    .formatted(kata, share(broken), share(passed), slowest(all)));
-                });
+        grouped(false, Row::kata).forEach((kata, broken) -> {
+            List<Row> passed = correct.getOrDefault(kata, List.of());
+            var all = new ArrayList<>(broken);
+            all.addAll(passed);
+            text.append("| %s | %s | %s | %s |%n".formatted(kata, share(broken), share(passed), slowest(all)));
+        });
         return text.toString();
     }
 }

@@ -34,9 +34,9 @@ class FailureWordsTest {
     }
 
     /// @param printed such as `T1:a,T2:b`
-    private static FailureWords ofOutput(
-            String slug, int program, String printed, String expected) {
-        List<String[]> words = Stream.of(printed.split(",")).map(each -> each.split(":")).toList();
+    private static FailureWords ofOutput(String slug, int program, String printed, String expected) {
+        List<String[]> words =
+                Stream.of(printed.split(",")).map(each -> each.split(":")).toList();
         return FailureWords.of(
                 kata(slug, Language.JAVA).programs().get(program),
                 "Wrong output",
@@ -76,7 +76,8 @@ class FailureWordsTest {
         Path folder = root.resolve("hit-counter");
         Files.createDirectories(folder.resolve("correct"));
         for (String name : List.of("kata.yaml", "statement.md", "correct/reference.java")) {
-            String text = Files.readString(Fixture.katas().resolve("hit-counter").resolve(name));
+            String text =
+                    Files.readString(Fixture.katas().resolve("hit-counter").resolve(name));
             Files.writeString(folder.resolve(name), text.replace("**Count:**", "**Total:**"));
         }
         var diagnostics = new Diagnostics();
@@ -94,13 +95,10 @@ class FailureWordsTest {
         FailureWords words = ofOutput("barrier", 0, "B:B1,B:B2,A:A1,A:A2", "A1,B1,A2,B2,A3,B3");
 
         assertThat(words.happened())
-                .isEqualTo(
-                        "B prints \"B1\" (B arrives at the barrier). Then B prints \"B2\" (B passes"
-                                + " the first round).");
+                .isEqualTo("B prints \"B1\" (B arrives at the barrier). Then B prints \"B2\" (B passes"
+                        + " the first round).");
         assertThat(words.should())
-                .isEqualTo(
-                        "Expected at that point: \"A1\" (A arrives at the barrier). A prints that"
-                                + " only later.");
+                .isEqualTo("Expected at that point: \"A1\" (A arrives at the barrier). A prints that" + " only later.");
         assertThat(words.promise()).startsWith("Synchronization: ");
         assertThat(words.steps()).hasSize(3);
     }
@@ -113,14 +111,13 @@ class FailureWordsTest {
 
     @Test
     void aRetryThatThrowsBlamesTheCallAndThePromiseAboutFailures() {
-        FailureWords words =
-                FailureWords.of(
-                        kata("single-flight", Language.JAVA).programs().get(2),
-                        "Exception",
-                        "T3's print(flight.get(\"key\", () -> \"B\")) throws IllegalStateException.",
-                        Map.of("blamed", List.of("T3", "1")),
-                        List.of(),
-                        List.of());
+        FailureWords words = FailureWords.of(
+                kata("single-flight", Language.JAVA).programs().get(2),
+                "Exception",
+                "T3's print(flight.get(\"key\", () -> \"B\")) throws IllegalStateException.",
+                Map.of("blamed", List.of("T3", "1")),
+                List.of(),
+                List.of());
 
         assertThat(words.happened()).isEqualTo("T3's flight.get(…) throws IllegalStateException.");
         assertThat(words.promise()).startsWith("Failures: ");
@@ -128,12 +125,11 @@ class FailureWordsTest {
 
     @Test
     void eitherPhilosopherMayEatFirst() {
-        FailureWords words =
-                ofOutput(
-                        "dining-philosophers",
-                        0,
-                        "P1:1 starts,P0:0 starts,P0:0 ends,P1:1 ends",
-                        "0 starts,0 ends,1 starts,1 ends");
+        FailureWords words = ofOutput(
+                "dining-philosophers",
+                0,
+                "P1:1 starts,P0:0 starts,P0:0 ends,P1:1 ends",
+                "0 starts,0 ends,1 starts,1 ends");
 
         assertThat(words.happened()).contains("Then P0 prints \"0 starts\"");
         assertThat(words.should()).startsWith("Expected at that point: \"1 ends\"");
@@ -149,12 +145,11 @@ class FailureWordsTest {
 
     @Test
     void aSymptomThatFitsSeveralPromisesQuotesThemAll() {
-        FailureWords words =
-                ofOutput(
-                        "call-with-deadline",
-                        0,
-                        "T2:Optional[fast],T3:stopped,T1:Optional[slow]",
-                        "Optional[fast],stopped,Optional.empty");
+        FailureWords words = ofOutput(
+                "call-with-deadline",
+                0,
+                "T2:Optional[fast],T3:stopped,T1:Optional[slow]",
+                "Optional[fast],stopped,Optional.empty");
 
         assertThat(words.promise())
                 .startsWith("At least one of these:\nCancellation: ")
@@ -165,8 +160,7 @@ class FailureWordsTest {
     void outputThatEndsEarlyBreaksAnotherPromise() {
         FailureWords words = ofOutput("ping-pong", 0, "A:ping,B:pong", "ping,pong,ping,pong");
 
-        assertThat(words.happened())
-                .isEqualTo("The output so far is \"ping, pong\". Then the output stops.");
+        assertThat(words.happened()).isEqualTo("The output so far is \"ping, pong\". Then the output stops.");
         assertThat(words.should()).isEqualTo("Expected at that point: \"ping\".");
         assertThat(words.promise()).startsWith("Progress: ");
     }
@@ -191,12 +185,11 @@ class FailureWordsTest {
 
     @Test
     void anotherCallersResultBreaksIndependence() {
-        FailureWords words =
-                ofOutput(
-                        "call-with-deadline",
-                        0,
-                        "T2:Optional[fast],T1:Optional[fast]",
-                        "Optional[fast],stopped,Optional.empty");
+        FailureWords words = ofOutput(
+                "call-with-deadline",
+                0,
+                "T2:Optional[fast],T1:Optional[fast]",
+                "Optional[fast],stopped,Optional.empty");
 
         assertThat(words.promise()).startsWith("Independence: ");
     }
@@ -204,11 +197,10 @@ class FailureWordsTest {
     @Test
     void aLostUpdateNamesBothThreadsAndTheVariable() {
         var count = Optional.of(new Variable("count", "1"));
-        var steps =
-                List.of(
-                        new Step("A", LINE, "reads count: 1", count),
-                        new Step("B", LINE, "writes count: 1", count),
-                        new Step("A", LINE, "writes count: 1", count));
+        var steps = List.of(
+                new Step("A", LINE, "reads count: 1", count),
+                new Step("B", LINE, "writes count: 1", count),
+                new Step("A", LINE, "writes count: 1", count));
 
         assertThat(new Waiting(steps, List.of(), List.of()).evidence("Lost update"))
                 .isEqualTo(" A overwrote what B had just written to count.");
@@ -218,9 +210,7 @@ class FailureWordsTest {
     void aHangSaysWhatEachThreadWaitsFor() {
         var stuck = List.of(new Stuck("T", LINE, "join", Optional.empty()));
 
-        assertThat(
-                        new Waiting(List.of(), stuck, List.of("A", "0", "3", "B", "0", "3"))
-                                .evidence("Endless wait"))
+        assertThat(new Waiting(List.of(), stuck, List.of("A", "0", "3", "B", "0", "3")).evidence("Endless wait"))
                 .contains(
                         "T got stuck waiting for another thread's work.",
                         "once 3 threads reach it, but only A and B got there.");
@@ -228,10 +218,7 @@ class FailureWordsTest {
 
     @ParameterizedTest
     @Tag("long")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     parallel-map  | PYTHON | python/broken/too-few-threads.py       | Parallelism     | but only Thread 1 got there
                     parallel-map  | JAVA   | broken/pool-never-grows.java           | Parallelism     | threads reach it, but only
                     parallel-map  | GO     | go/broken/two-at-a-time.go             | Parallelism     | threads reach it, but only
@@ -246,19 +233,17 @@ class FailureWordsTest {
                     semaphore     | GO     | go/broken/room-for-1000.go             | The number      | repeated permits.Release()
                     """)
     void aVerdictNamesOnePromiseAndItsEvidence(
-            String slug, Language language, String file, String promise, String evidence)
-            throws Exception {
+            String slug, Language language, String file, String promise, String evidence) throws Exception {
         assertThat(judged(slug, language, file)).contains("Broken promise: \"" + promise, evidence);
     }
 
     @Test
     void aCrashBreaksTheCommentOfItsMethod() {
-        assertThat(
-                        kata("striped-map", Language.GO)
-                                .programs()
-                                .getFirst()
-                                .promises()
-                                .broken("Panic", "T2's numbers.Put(-1, \"B\") panics."))
+        assertThat(kata("striped-map", Language.GO)
+                        .programs()
+                        .getFirst()
+                        .promises()
+                        .broken("Panic", "T2's numbers.Put(-1, \"B\") panics."))
                 .contains("put: Adds the value, or replaces the old one.");
     }
 
@@ -307,16 +292,15 @@ class FailureWordsTest {
     @Tag("slow")
     void anErrorInOurProgramIsNoVerdict() throws Exception {
         Kata counter = kata("hit-counter", Language.PYTHON);
-        var faulty =
-                new Kata.Program(
-                        "It uses a name that doesn't exist.",
-                        "counter = HitCounter()",
-                        Map.of("T", List.of("print(i)")),
-                        List.of(),
-                        Optional.of("1"),
-                        Kata.Depth.LARGE,
-                        Promises.NONE,
-                        Glossary.NONE);
+        var faulty = new Kata.Program(
+                "It uses a name that doesn't exist.",
+                "counter = HitCounter()",
+                Map.of("T", List.of("print(i)")),
+                List.of(),
+                Optional.of("1"),
+                Kata.Depth.LARGE,
+                Promises.NONE,
+                Glossary.NONE);
         var folder = Folder.open(Fixture.katas().resolve("hit-counter/python"));
         Kata kata = counter.translated(Language.PYTHON, List.of(faulty), folder);
 
@@ -336,7 +320,6 @@ class FailureWordsTest {
     }
 
     private static String judged(Kata kata, String source) throws Exception {
-        return KataText.of(
-                KataJudge.judge(Fixture.place(), kata, Map.of(kata.file(), source), Progress.NONE));
+        return KataText.of(KataJudge.judge(Fixture.place(), kata, Map.of(kata.file(), source), Progress.NONE));
     }
 }

@@ -29,11 +29,8 @@ final class Fixture {
         Path cache = ROOT.resolve("engine/explorer/target/judge");
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         try {
-            Workshop workshop =
-                    Workshop.open(
-                            WorkshopSettings.in(cache)
-                                    .withToolchains(toolchains)
-                                    .forOneIn(Language.JAVA));
+            Workshop workshop = Workshop.open(
+                    WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.JAVA));
             Runtime.getRuntime().addShutdownHook(new Thread(workshop::close));
             return workshop;
         } catch (IOException e) {

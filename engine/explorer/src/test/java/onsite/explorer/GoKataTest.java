@@ -16,9 +16,7 @@ class GoKataTest {
                 .isEqualTo("steps.First(func() { print(\"first\") })");
         assertThat(GoKata.translated("table.dine(0, () -> { print(\"a\"); print(\"b\"); })"))
                 .isEqualTo("table.Dine(0, func() { print(\"a\"); print(\"b\") })");
-        assertThat(
-                        GoKata.translated(
-                                "var time = new AtomicLong(); var b = new TokenBucket(1, () -> time.get())"))
+        assertThat(GoKata.translated("var time = new AtomicLong(); var b = new TokenBucket(1, () -> time.get())"))
                 .isEqualTo("time := new(atomic.Int64); b := NewTokenBucket(1, time.Load)");
     }
 }

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class GoLeaksTest {
     /// A goroutine that the first call starts, and that waits for more work after the last one.
-    private static final String IDLE =
-            """
+    private static final String IDLE = """
             type HitCounter struct {
                 mu   sync.Mutex
                 work WORK
@@ -63,8 +62,7 @@ class GoLeaksTest {
                 "map[int]chan func() | map[int]chan func(){1: work} | c.work[1] <- next",
                 "func(func()) | func(f func()) { work <- f } | c.work(next)",
             })
-    void acceptsGoroutineThatWaitsForMoreWork(String work, String kept, String send)
-            throws Exception {
+    void acceptsGoroutineThatWaitsForMoreWork(String work, String kept, String send) throws Exception {
         String source = IDLE.replace("WORK", work).replace("KEPT", kept).replace("SEND", send);
 
         assertThat(judge("hit-counter", source)).isInstanceOf(Passed.class);
@@ -73,15 +71,11 @@ class GoLeaksTest {
     @Test
     void reportsGoroutineThatNobodyReceivesFrom() throws Exception {
         String source =
-                Files.readString(
-                        Fixture.content()
-                                .resolve(
-                                        "threads/call-with-deadline/go/broken/leaks-late-task.go"));
+                Files.readString(Fixture.content().resolve("threads/call-with-deadline/go/broken/leaks-late-task.go"));
 
         assertThat(judge("call-with-deadline", source))
                 .isInstanceOfSatisfying(
-                        Failed.class,
-                        failed -> assertThat(failed.name()).isEqualTo("Goroutine leak"));
+                        Failed.class, failed -> assertThat(failed.name()).isEqualTo("Goroutine leak"));
     }
 
     private static KataResult judge(String slug, String source) throws Exception {

@@ -16,10 +16,8 @@ class KataJudgeTest {
         return judge(kata("hit-counter"), source);
     }
 
-    private static KataResult judge(Kata kata, String source)
-            throws IOException, InterruptedException {
-        return KataJudge.judge(
-                Fixture.place(), kata, Map.of(kata.type() + ".java", source), Progress.NONE);
+    private static KataResult judge(Kata kata, String source) throws IOException, InterruptedException {
+        return KataJudge.judge(Fixture.place(), kata, Map.of(kata.type() + ".java", source), Progress.NONE);
     }
 
     private static Kata kata(String slug) {
@@ -40,8 +38,7 @@ class KataJudgeTest {
     /// All of this would leave our scheduler if it ran as it is.
     @Test
     void controlsPoolsTimeAndChance() throws Exception {
-        String source =
-                """
+        String source = """
                 import java.util.concurrent.*;
                 import java.util.concurrent.atomic.AtomicInteger;
                 import java.util.concurrent.locks.LockSupport;
@@ -84,8 +81,7 @@ class KataJudgeTest {
 
     @Test
     void aTimeoutMayEndWhileOthersStillRun() throws Exception {
-        String source =
-                """
+        String source = """
 
                 final class HitCounter {
                     private final AtomicInteger hits = new AtomicInteger();
@@ -103,15 +99,12 @@ class KataJudgeTest {
         assertThat(judge(source))
                 .isInstanceOfSatisfying(
                         KataResult.Failed.class,
-                        failed ->
-                                assertThat(failed.sentence())
-                                        .isEqualTo("counter.total() throws TimeoutException."));
+                        failed -> assertThat(failed.sentence()).isEqualTo("counter.total() throws TimeoutException."));
     }
 
     @Test
     void saysWhatItCannotCheck() throws Exception {
-        String source =
-                """
+        String source = """
                 import java.util.List;
 
                 final class HitCounter {
@@ -126,9 +119,7 @@ class KataJudgeTest {
                 """;
 
         assertThat(judge(source))
-                .isEqualTo(
-                        new KataResult.Undecided(
-                                "Onsite can't check code that uses List.parallelStream (line 5)"
-                                        + " yet."));
+                .isEqualTo(new KataResult.Undecided(
+                        "Onsite can't check code that uses List.parallelStream (line 5)" + " yet."));
     }
 }

@@ -14,13 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProgramEntryTest {
-    @TempDir private Path root;
+    @TempDir
+    private Path root;
 
     @Test
     void pickMakesEveryCombinationOnce() throws IOException {
-        Kata kata =
-                read(
-                        """
+        Kata kata = read("""
                         - about: Two threads meet.
                           create: var c = new Counter()
                           pick: 2
@@ -39,38 +38,33 @@ class ProgramEntryTest {
 
     @Test
     void aLanguageGetsTheTranslatedProgramsAndItsOwn() throws IOException {
-        Kata kata =
-                read(
-                        """
+        Kata kata = read("""
                         - {about: For all., create: var c = new Counter(), threads: {T: c.hit()}}
                         - {about: Not Go., except: [go], create: var c = 1, threads: {T: c.hit()}}
                         """);
 
-        assertThat(kata.programs())
-                .extracting(Kata.Program::about)
-                .containsExactly("For all.", "Not Go.");
+        assertThat(kata.programs()).extracting(Kata.Program::about).containsExactly("For all.", "Not Go.");
         assertThat(kata.in(Language.GO).orElseThrow().programs())
                 .extracting(Kata.Program::about)
                 .containsExactly("For all.", "Only Go.");
     }
 
     private Kata read(String programs) throws IOException {
-        Map<String, String> files =
-                Map.of(
-                        "kata.yaml",
-                        "name: Counter\ndifficulty: easy\ntopics: [locks]\nminutes: 5\n"
-                                + "class: Counter\nprograms:\n"
-                                + programs,
-                        "statement.md",
-                        "```story\nA hit.\n```\n```java\nclass Counter {}\n```\n",
-                        "correct/reference.java",
-                        "class Counter {}",
-                        "go/starter.go",
-                        "package kata",
-                        "go/correct/reference.go",
-                        "package kata",
-                        "go/programs.yaml",
-                        "programs:\n- {about: Only Go., create: c := 1, threads: {T: c.Hit()}}");
+        Map<String, String> files = Map.of(
+                "kata.yaml",
+                "name: Counter\ndifficulty: easy\ntopics: [locks]\nminutes: 5\n"
+                        + "class: Counter\nprograms:\n"
+                        + programs,
+                "statement.md",
+                "```story\nA hit.\n```\n```java\nclass Counter {}\n```\n",
+                "correct/reference.java",
+                "class Counter {}",
+                "go/starter.go",
+                "package kata",
+                "go/correct/reference.go",
+                "package kata",
+                "go/programs.yaml",
+                "programs:\n- {about: Only Go., create: c := 1, threads: {T: c.Hit()}}");
         Path folder = root.resolve("counter");
         for (var file : files.entrySet()) {
             Path path = folder.resolve(file.getKey());

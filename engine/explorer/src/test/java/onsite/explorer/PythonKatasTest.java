@@ -24,22 +24,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class PythonKatasTest {
     private static final VersionsCheck VERSIONS = new VersionsCheck();
-    private static final List<Kata> ALL =
-            Katas.read(Fixture.content()).katas().values().stream()
-                    .flatMap(kata -> kata.in(Language.PYTHON).stream())
-                    .toList();
+    private static final List<Kata> ALL = Katas.read(Fixture.content()).katas().values().stream()
+            .flatMap(kata -> kata.in(Language.PYTHON).stream())
+            .toList();
 
     static List<Kata> katas() {
-        return ALL.stream().filter(kata -> VersionsCheck.includes(kata.slug().text())).toList();
+        return ALL.stream()
+                .filter(kata -> VersionsCheck.includes(kata.slug().text()))
+                .toList();
     }
 
     @ParameterizedTest
     @MethodSource("katas")
     void correctVersionsPassAndBrokenOnesFail(Kata kata) throws Exception {
-        VERSIONS.check(
-                kata,
-                Katas.folder(Fixture.content(), kata).resolve(Language.PYTHON.id()),
-                ALL.indexOf(kata));
+        VERSIONS.check(kata, Katas.folder(Fixture.content(), kata).resolve(Language.PYTHON.id()), ALL.indexOf(kata));
     }
 
     @AfterAll
@@ -59,8 +57,7 @@ class PythonKatasTest {
         return KataJudge.judge(Fixture.place(), kata, Map.of(kata.file(), source), Progress.NONE);
     }
 
-    private static final String COUNTER =
-            """
+    private static final String COUNTER = """
             import threading
             from time import sleep
             from queue import Queue
@@ -137,8 +134,7 @@ class PythonKatasTest {
 
     @Test
     void acceptsQueueOfTheLibrary() throws Exception {
-        String source =
-                """
+        String source = """
                 from queue import Queue
 
                 class BoundedQueue:
@@ -172,16 +168,14 @@ class PythonKatasTest {
     @Test
     void tellsWhoHoldsWhatInDeadlock() throws Exception {
         assertThat(judge("money-transfer", kata("money-transfer").starter()))
-                .isInstanceOfSatisfying(
-                        Failed.class,
-                        failed -> {
-                            assertThat(failed.name()).isEqualTo("Deadlock");
-                            assertThat(failed.stuck())
-                                    .extracting(stuck -> stuck.lock().orElseThrow())
-                                    .containsExactlyInAnyOrder(
-                                            new KataResult.Lock("accounts[1].lock", "T2"),
-                                            new KataResult.Lock("accounts[0].lock", "T1"));
-                        });
+                .isInstanceOfSatisfying(Failed.class, failed -> {
+                    assertThat(failed.name()).isEqualTo("Deadlock");
+                    assertThat(failed.stuck())
+                            .extracting(stuck -> stuck.lock().orElseThrow())
+                            .containsExactlyInAnyOrder(
+                                    new KataResult.Lock("accounts[1].lock", "T2"),
+                                    new KataResult.Lock("accounts[0].lock", "T1"));
+                });
     }
 
     @ParameterizedTest
@@ -197,15 +191,11 @@ class PythonKatasTest {
         assertThat(judge("hit-counter", COUNTER + "        " + statement + "\n"))
                 .isInstanceOfSatisfying(
                         Undecided.class,
-                        undecided ->
-                                assertThat(undecided.reason())
-                                        .matches(
-                                                "Onsite can't check code that uses .* \\(line 17\\)"
-                                                        + " yet\\."));
+                        undecided -> assertThat(undecided.reason())
+                                .matches("Onsite can't check code that uses .* \\(line 17\\)" + " yet\\."));
     }
 
-    private static final String TASKS =
-            """
+    private static final String TASKS = """
             import asyncio
             import time
 
@@ -282,10 +272,7 @@ class PythonKatasTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     await self.add()              | Lost update
                     self.hits += await one()      | Lost update
                     self.add()                    | Missing await
@@ -313,9 +300,7 @@ class PythonKatasTest {
 
     @Test
     void tellsWhichTaskHoldsWhat() throws Exception {
-        String source =
-                TASKS
-                        + """
+        String source = TASKS + """
                                 first, second = self.lock, self.other
                                 if self.hits:
                                     first, second = second, first
@@ -326,24 +311,17 @@ class PythonKatasTest {
                                         pass
                         """;
 
-        assertThat(judge("hit-counter", source))
-                .isInstanceOfSatisfying(
-                        Failed.class,
-                        failed -> {
-                            assertThat(failed.name()).isEqualTo("Deadlock");
-                            assertThat(failed.stuck())
-                                    .extracting(stuck -> stuck.lock().orElseThrow())
-                                    .containsExactlyInAnyOrder(
-                                            new KataResult.Lock("other", "T2"),
-                                            new KataResult.Lock("this", "T1"));
-                        });
+        assertThat(judge("hit-counter", source)).isInstanceOfSatisfying(Failed.class, failed -> {
+            assertThat(failed.name()).isEqualTo("Deadlock");
+            assertThat(failed.stuck())
+                    .extracting(stuck -> stuck.lock().orElseThrow())
+                    .containsExactlyInAnyOrder(new KataResult.Lock("other", "T2"), new KataResult.Lock("this", "T1"));
+        });
     }
 
     @Test
     void findsTaskThatWaitsForItsOwnLock() throws Exception {
-        String source =
-                TASKS
-                        + """
+        String source = TASKS + """
                                 async with self.lock:
                                     await asyncio.gather(self.again())
 
@@ -361,10 +339,9 @@ class PythonKatasTest {
         assertThat(judge("hit-counter", "class HitCounter:\n    def hit(self)\n        pass\n"))
                 .isInstanceOfSatisfying(
                         Rejected.class,
-                        rejected ->
-                                assertThat(rejected.messages())
-                                        .extracting(CompilerMessage::line)
-                                        .containsExactly(2));
+                        rejected -> assertThat(rejected.messages())
+                                .extracting(CompilerMessage::line)
+                                .containsExactly(2));
     }
 
     @Test
@@ -372,9 +349,8 @@ class PythonKatasTest {
         assertThat(judge("hit-counter", "class HitCounter:\n    def hit(self):\n        pass\n"))
                 .isInstanceOfSatisfying(
                         Rejected.class,
-                        rejected ->
-                                assertThat(rejected.messages().getFirst().message())
-                                        .contains("HitCounter has no method total"));
+                        rejected -> assertThat(rejected.messages().getFirst().message())
+                                .contains("HitCounter has no method total"));
     }
 
     @Test
@@ -384,13 +360,10 @@ class PythonKatasTest {
         assertThat(PythonKata.translated("lock.lockRead()")).isEqualTo("lock.lock_read()");
         assertThat(PythonKata.translated("table.dine(0, () -> { print(\"a\"); print(\"b\"); })"))
                 .isEqualTo("table.dine(0, lambda: (print(\"a\"), print(\"b\")))");
-        assertThat(
-                        PythonKata.translated(
-                                "map.apply(List.of(2), n -> { pause(n); return n * 10; })"))
+        assertThat(PythonKata.translated("map.apply(List.of(2), n -> { pause(n); return n * 10; })"))
                 .isEqualTo("map.apply([2], lambda n: (pause(n), n * 10)[-1])");
         assertThat(PythonKata.translated("topic.subscribe(m -> print(\"got \" + m))"))
                 .isEqualTo("topic.subscribe(lambda m: print(f\"got {m}\"))");
-        assertThat(PythonKata.translated("topic.subscribe(m -> {})"))
-                .isEqualTo("topic.subscribe(lambda m: None)");
+        assertThat(PythonKata.translated("topic.subscribe(m -> {})")).isEqualTo("topic.subscribe(lambda m: None)");
     }
 }

@@ -15,10 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class StepsTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     worker-pool    | JAVA   | broken/error-ends-worker.java   | Thread 1 dies of an uncaught StackOverflowError
                     worker-pool    | JAVA   | broken/interrupts-workers.java  | The test interrupts Thread 1
                     money-transfer | JAVA   | broken/other-locks.java         | waits for lock#2, which T2 holds
@@ -27,13 +24,11 @@ class StepsTest {
                     fizz-buzz      | PYTHON | python/broken/zero-as-stop.py   | writes n: 0
                     call-with-deadline | GO | go/broken/cancels-too-early.go  | cancels the context
                     """)
-    void theStepsShowTheCause(String slug, Language language, String file, String step)
-            throws Exception {
+    void theStepsShowTheCause(String slug, Language language, String file, String step) throws Exception {
         Path folder = Fixture.katas().resolve(slug);
-        Kata kata =
-                KataReader.read(folder, new Diagnostics())
-                        .flatMap(each -> each.in(language))
-                        .orElseThrow();
+        Kata kata = KataReader.read(folder, new Diagnostics())
+                .flatMap(each -> each.in(language))
+                .orElseThrow();
         var files = Map.of(kata.file(), Files.readString(folder.resolve(file)));
 
         assertThat(KataJudge.judge(Fixture.place(), kata, files, Progress.NONE))

@@ -44,7 +44,8 @@ final class VersionsCheck {
     private static List<String> sample(Path folder, int number) throws IOException {
         List<String> files = KataCheck.files(folder);
         return Stream.of("correct/", "broken/")
-                .map(group -> files.stream().filter(file -> file.startsWith(group)).toList())
+                .map(group ->
+                        files.stream().filter(file -> file.startsWith(group)).toList())
                 .map(group -> group.get(number % group.size()))
                 .toList();
     }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads JSON into the values that an author's `Tests.java` gets.
 @SuppressWarnings("IfChainToSwitch") // see the package's documentation
 record AuthorInputs(Codec codec) {
-    @Nullable Object read(Type type, JsonReader in) {
+    @Nullable
+    Object read(Type type, JsonReader in) {
         if (type instanceof Type.Scalar scalar) {
             return switch (scalar) {
                 case INT -> in.readInt();

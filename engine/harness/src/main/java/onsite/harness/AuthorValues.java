@@ -50,13 +50,12 @@ final class AuthorValues implements Nodes {
                 out.append('[');
                 for (int i = 0; i < values.length; i++) {
                     out.append(i == 0 ? "[" : ",[").append(values[i]).append(',');
-                    out.append(randoms[i] < 0 ? "null" : String.valueOf(randoms[i])).append(']');
+                    out.append(randoms[i] < 0 ? "null" : String.valueOf(randoms[i]))
+                            .append(']');
                 }
                 out.append(']');
             }
-            default ->
-                    throw new WrongShape(
-                            "a " + value.getClass().getSimpleName() + " is no " + type);
+            default -> throw new WrongShape("a " + value.getClass().getSimpleName() + " is no " + type);
         }
     }
 

@@ -29,7 +29,7 @@ import onsite.exercise.Signature;
 /// | `spare` | a count | for each further random input `test` and the input; then `ok` |
 /// | `valid` | input | `ok` or `no` |
 /// | `has-known` | | `ok`, or `no` if every valid input is part of the known task |
-/// | `known-each` | a count, then so many valid inputs | for each input `test` and its follow-up question, if any; then `ok` |
+/// | `known-each` | a count, then that many valid inputs | `test` and any follow-up question for each, then `ok` |
 /// | `check` | input, expected, actual | `ok` or `no` |
 /// | `valid-each` | a count, then so many inputs | a letter for each: `y`es, `n`o, `b`roken |
 /// | `check-each` | a count, then input, expected and actual so many times | the same |
@@ -41,15 +41,11 @@ public final class AuthorWorker {
 
     public static void main(String[] args) throws InterruptedException {
         InputStream judge = new FileInputStream(FileDescriptor.in);
-        OutputStream replies =
-                new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16);
-        var prints =
-                new PrintStream(
-                        new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+        OutputStream replies = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16);
+        var prints = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         System.setIn(InputStream.nullInputStream());
         System.setOut(prints);
-        var thread =
-                new Thread(null, () -> serve(new Lines(judge), replies), "author", STACK_BYTES);
+        var thread = new Thread(null, () -> serve(new Lines(judge), replies), "author", STACK_BYTES);
         thread.start();
         thread.join();
         if (args.length == 0) { // a training run ends in the ordinary way, which writes the cache
@@ -78,8 +74,7 @@ public final class AuthorWorker {
         }
     }
 
-    private static String answer(
-            AuthoredSuite suite, String request, Lines in, OutputStream replies)
+    private static String answer(AuthoredSuite suite, String request, Lines in, OutputStream replies)
             throws IOException {
         try {
             return switch (request) {
@@ -95,7 +90,7 @@ public final class AuthorWorker {
                     yield "ok";
                 }
                 case "valid" ->
-                        suite.valid(in.require()).map(reason -> "no " + reason).orElse("ok");
+                    suite.valid(in.require()).map(reason -> "no " + reason).orElse("ok");
                 case "has-known" -> suite.hasKnown() ? "ok" : "no such method";
                 case "known-each" -> {
                     for (String input : lines(in, in.requireCount())) {
@@ -106,9 +101,9 @@ public final class AuthorWorker {
                     yield "ok";
                 }
                 case "check" ->
-                        suite.check(in.require(), in.require(), in.require())
-                                .map(reason -> "no " + reason)
-                                .orElse("ok");
+                    suite.check(in.require(), in.require(), in.require())
+                            .map(reason -> "no " + reason)
+                            .orElse("ok");
                 case "valid-each" -> {
                     int count = in.requireCount();
                     String[] inputs = lines(in, count);
@@ -117,9 +112,7 @@ public final class AuthorWorker {
                 case "check-each" -> {
                     int count = in.requireCount();
                     String[] lines = lines(in, 3 * count);
-                    yield letters(
-                            count,
-                            i -> suite.check(lines[3 * i], lines[3 * i + 1], lines[3 * i + 2]));
+                    yield letters(count, i -> suite.check(lines[3 * i], lines[3 * i + 1], lines[3 * i + 2]));
                 }
                 case "scaled" -> {
                     String family = in.require();

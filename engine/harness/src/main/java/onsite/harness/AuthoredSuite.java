@@ -36,23 +36,19 @@ final class AuthoredSuite {
     private AuthoredSuite(Signature signature, TestSuite suite) {
         this.signature = signature;
         this.suite = suite;
-        this.valid =
-                named("valid")
-                        .orElseThrow(() ->
-                                new AuthorMistake(
-                                        "Tests.java has no method valid: write static void valid("
-                                                + writtenParameters()
-                                                + ") with a require for each constraint"));
-        this.known = named("known").filter(it -> it.getReturnType() == void.class).orElse(null);
+        this.valid = named("valid")
+                .orElseThrow(() -> new AuthorMistake("Tests.java has no method valid: write static void valid("
+                        + writtenParameters()
+                        + ") with a require for each constraint"));
+        this.known =
+                named("known").filter(it -> it.getReturnType() == void.class).orElse(null);
         this.check = named("check").orElse(null);
     }
 
     /// @throws AuthorMistake if there is no usable class `Tests`
     static AuthoredSuite load(Signature signature, Map<String, byte[]> classes) {
         try {
-            Class<?> type =
-                    new MemoryClassLoader(classes, AuthoredSuite.class.getClassLoader())
-                            .loadClass("Tests");
+            Class<?> type = new MemoryClassLoader(classes, AuthoredSuite.class.getClassLoader()).loadClass("Tests");
             Constructor<?> constructor = type.getDeclaredConstructor();
             constructor.setAccessible(true);
             if (!(constructor.newInstance() instanceof TestSuite suite)) {
@@ -62,16 +58,14 @@ final class AuthoredSuite {
         } catch (InvocationTargetException e) {
             throw new AuthorMistake("the constructor of Tests throws " + e.getCause());
         } catch (ReflectiveOperationException e) {
-            throw new AuthorMistake(
-                    "Tests.java must hold a class Tests with a constructor without parameters");
+            throw new AuthorMistake("Tests.java must hold a class Tests with a constructor without parameters");
         }
     }
 
     private Optional<Method> named(String name) {
-        Optional<Method> found =
-                Arrays.stream(suite.getClass().getDeclaredMethods())
-                        .filter(m -> m.getName().equals(name))
-                        .findFirst();
+        Optional<Method> found = Arrays.stream(suite.getClass().getDeclaredMethods())
+                .filter(m -> m.getName().equals(name))
+                .findFirst();
         found.ifPresent(method -> method.setAccessible(true));
         return found;
     }
@@ -81,10 +75,7 @@ final class AuthoredSuite {
         switch (signature) {
             case Signature.Function function -> {
                 for (Parameter parameter : function.method().parameters()) {
-                    words.add(
-                            codec.classOf(parameter.type()).getSimpleName()
-                                    + " "
-                                    + parameter.name());
+                    words.add(codec.classOf(parameter.type()).getSimpleName() + " " + parameter.name());
                 }
             }
             case Signature.ClassOf type -> words.add("Calls calls");
@@ -108,11 +99,7 @@ final class AuthoredSuite {
         Suite defined = defined();
         for (Suite.TestInput test : defined.tests()) {
             receiver.accept(
-                    new Written(
-                            test.kind().name().toLowerCase(Locale.ROOT),
-                            test.size(),
-                            test.name(),
-                            input(test)));
+                    new Written(test.kind().name().toLowerCase(Locale.ROOT), test.size(), test.name(), input(test)));
         }
         if (known == null) {
             shapes(defined).all().forEach(receiver);
@@ -139,13 +126,10 @@ final class AuthoredSuite {
     }
 
     private ShapeTests shapes(Suite defined, Predicate<String> wanted) {
-        return new ShapeTests(
-                signature,
-                defined,
-                input -> {
-                    String json = written(input.arguments());
-                    return Optional.of(json).filter(_ -> valid(json).isEmpty()).filter(wanted);
-                });
+        return new ShapeTests(signature, defined, input -> {
+            String json = written(input.arguments());
+            return Optional.of(json).filter(_ -> valid(json).isEmpty()).filter(wanted);
+        });
     }
 
     /// The input that a scale family makes at a size of the judge's choice.
@@ -169,8 +153,7 @@ final class AuthoredSuite {
         try {
             input = written(test.input().get().arguments());
         } catch (WrongShape | ClassCastException e) {
-            throw new AuthorMistake(
-                    "test '" + test.name() + "' does not fit the signature: " + e.getMessage());
+            throw new AuthorMistake("test '" + test.name() + "' does not fit the signature: " + e.getMessage());
         } catch (RuntimeException | LinkageError e) {
             throw new AuthorMistake("test '" + test.name() + "' throws " + e + where(e));
         }
@@ -194,11 +177,7 @@ final class AuthoredSuite {
         var out = new StringBuilder("[");
         switch (signature) {
             case Signature.Function function ->
-                    writeArguments(
-                            function.method().name(),
-                            function.method().parameters(),
-                            arguments,
-                            out);
+                writeArguments(function.method().name(), function.method().parameters(), arguments, out);
             case Signature.ClassOf type -> {
                 if (arguments.size() != 1 || !(arguments.getFirst() instanceof Calls calls)) {
                     throw new WrongShape("the input of a class is one construct(…).call(…)");
@@ -207,10 +186,8 @@ final class AuthoredSuite {
                 writeArguments(type.name(), type.constructor(), calls.constructor(), out);
                 out.append(']');
                 for (Calls.Call call : calls.calls()) {
-                    Signature.Method method =
-                            type.method(call.method())
-                                    .orElseThrow(() ->
-                                            new WrongShape("there is no method " + call.method()));
+                    Signature.Method method = type.method(call.method())
+                            .orElseThrow(() -> new WrongShape("there is no method " + call.method()));
                     out.append(",[\"").append(method.name()).append('"');
                     out.append(call.arguments().isEmpty() ? "" : ",");
                     writeArguments(method.name(), method.parameters(), call.arguments(), out);
@@ -221,11 +198,9 @@ final class AuthoredSuite {
         return out.append(']').toString();
     }
 
-    private void writeArguments(
-            String name, List<Parameter> parameters, List<Object> arguments, StringBuilder out) {
+    private void writeArguments(String name, List<Parameter> parameters, List<Object> arguments, StringBuilder out) {
         if (arguments.size() != parameters.size()) {
-            throw new WrongShape(
-                    name + " takes " + parameters.size() + " arguments, not " + arguments.size());
+            throw new WrongShape(name + " takes " + parameters.size() + " arguments, not " + arguments.size());
         }
         for (int i = 0; i < arguments.size(); i++) {
             out.append(i == 0 ? "" : ",");
@@ -254,8 +229,7 @@ final class AuthoredSuite {
     /// Why the answer is wrong.
     Optional<String> check(String input, String expected, String actual) {
         if (check == null) {
-            throw new AuthorMistake(
-                    "Tests.java has no method check, which the checker any-valid needs");
+            throw new AuthorMistake("Tests.java has no method check, which the checker any-valid needs");
         }
         List<@Nullable Object> arguments = readInput(input);
         arguments.add(readAnswer(expected));
@@ -272,17 +246,13 @@ final class AuthoredSuite {
                 return Optional.of(String.valueOf(invalid.getMessage()));
             }
             throw new AuthorMistake(
-                    name
-                            + " throws "
-                            + e.getCause()
-                            + (e.getCause() == null ? "" : where(e.getCause())));
+                    name + " throws " + e.getCause() + (e.getCause() == null ? "" : where(e.getCause())));
         } catch (IllegalArgumentException | IllegalAccessException e) {
-            throw new AuthorMistake(
-                    "method "
-                            + name
-                            + " must take ("
-                            + writtenParameters()
-                            + (name.equals("check") ? ", expected, actual)" : ")"));
+            throw new AuthorMistake("method "
+                    + name
+                    + " must take ("
+                    + writtenParameters()
+                    + (name.equals("check") ? ", expected, actual)" : ")"));
         }
     }
 
@@ -301,10 +271,7 @@ final class AuthoredSuite {
     }
 
     private void readArguments(
-            List<Parameter> parameters,
-            JsonReader in,
-            List<@Nullable Object> arguments,
-            boolean first) {
+            List<Parameter> parameters, JsonReader in, List<@Nullable Object> arguments, boolean first) {
         for (Parameter parameter : parameters) {
             if (!first) {
                 in.expect(',');
@@ -345,8 +312,7 @@ final class AuthoredSuite {
     private @Nullable Object readAnswer(String answer) {
         var in = new JsonReader(answer);
         return switch (signature) {
-            case Signature.Function function ->
-                    in.skip("null") ? null : inputs.read(function.answerType(), in);
+            case Signature.Function function -> in.skip("null") ? null : inputs.read(function.answerType(), in);
             case Signature.ClassOf type -> readResults(in);
         };
     }

@@ -63,8 +63,7 @@ final class Codec {
     private static void writeScalar(Type.Scalar type, Object value, StringBuilder out) {
         if (value instanceof Integer number && type != Type.Scalar.STRING) {
             out.append(number.intValue());
-        } else if (value instanceof Long number
-                && (type == Type.Scalar.LONG || type == Type.Scalar.INT)) {
+        } else if (value instanceof Long number && (type == Type.Scalar.LONG || type == Type.Scalar.INT)) {
             out.append(number.longValue());
         } else if (value instanceof Double number && type == Type.Scalar.DOUBLE) {
             JsonWriter.real(out, number);
@@ -74,16 +73,11 @@ final class Codec {
             JsonWriter.string(out, text);
         } else if (value instanceof char[] letters && type == Type.Scalar.STRING) {
             JsonWriter.string(out, new String(letters));
-        } else if (type == Type.Scalar.STRING
-                && (value instanceof Character || value instanceof CharSequence)) {
+        } else if (type == Type.Scalar.STRING && (value instanceof Character || value instanceof CharSequence)) {
             JsonWriter.string(out, value.toString());
         } else {
             throw new WrongShape(
-                    "the answer holds a "
-                            + value.getClass().getSimpleName()
-                            + " where "
-                            + type
-                            + " is asked for");
+                    "the answer holds a " + value.getClass().getSimpleName() + " where " + type + " is asked for");
         }
     }
 
@@ -109,9 +103,7 @@ final class Codec {
             }
         } else {
             throw new WrongShape(
-                    "the answer holds a "
-                            + value.getClass().getSimpleName()
-                            + " where a list is asked for");
+                    "the answer holds a " + value.getClass().getSimpleName() + " where a list is asked for");
         }
         out.append(']');
     }

@@ -27,19 +27,15 @@ public final class CompileWorker {
 
     public static void main(String[] args) throws InterruptedException {
         InputStream judge = new FileInputStream(FileDescriptor.in);
-        OutputStream replies =
-                new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16);
-        System.setOut(
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
-        System.setErr(
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        OutputStream replies = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16);
+        System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         String word = args.length == 0 ? "" : args[0];
         Runnable serving = () -> serve(new Lines(judge), replies, !word.isEmpty());
         var thread = new Thread(null, serving, "compiler", STACK_BYTES);
         thread.start();
         thread.join();
-        if (!word.equals(
-                "train")) { // a training run ends in the ordinary way, which writes the cache
+        if (!word.equals("train")) { // a training run ends in the ordinary way, which writes the cache
             Runtime.getRuntime().halt(0);
         }
     }
@@ -56,9 +52,7 @@ public final class CompileWorker {
                     int space = line.indexOf(' ');
                     files.put(
                             line.substring(0, space),
-                            new String(
-                                    Base64.getDecoder().decode(line.substring(space + 1)),
-                                    StandardCharsets.UTF_8));
+                            new String(Base64.getDecoder().decode(line.substring(space + 1)), StandardCharsets.UTF_8));
                 }
                 JavaSources.Result result = compiler.compile(files, JavaSources.Mode.valueOf(mode));
                 write(replies, written(result));
@@ -86,11 +80,10 @@ public final class CompileWorker {
         }
         out.append(result.classes().size()).append('\n');
         result.classes()
-                .forEach((name, bytes) ->
-                        out.append(name)
-                                .append(' ')
-                                .append(Base64.getEncoder().encodeToString(bytes))
-                                .append('\n'));
+                .forEach((name, bytes) -> out.append(name)
+                        .append(' ')
+                        .append(Base64.getEncoder().encodeToString(bytes))
+                        .append('\n'));
         return out.toString();
     }
 

@@ -36,8 +36,7 @@ final class Construction {
         }
         for (Constructor<?> each : type.getDeclaredConstructors()) {
             Class<?>[] parameters = each.getParameterTypes();
-            if (takes.test(
-                    inner ? Arrays.copyOfRange(parameters, 1, parameters.length) : parameters)) {
+            if (takes.test(inner ? Arrays.copyOfRange(parameters, 1, parameters.length) : parameters)) {
                 each.setAccessible(true);
                 return Optional.of(new Construction(each, outer.orElse(null)));
             }

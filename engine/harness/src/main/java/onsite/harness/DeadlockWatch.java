@@ -68,14 +68,13 @@ final class DeadlockWatch implements Runnable {
                             && info.getThreadState() != Thread.State.BLOCKED)) {
                 return List.of();
             }
-            waits.add(
-                    info.getThreadId()
-                            + " "
-                            + info.getWaitedCount()
-                            + " "
-                            + info.getBlockedCount()
-                            + " "
-                            + threads.getThreadCpuTime(info.getThreadId()));
+            waits.add(info.getThreadId()
+                    + " "
+                    + info.getWaitedCount()
+                    + " "
+                    + info.getBlockedCount()
+                    + " "
+                    + threads.getThreadCpuTime(info.getThreadId()));
         }
         return waits;
     }

@@ -36,9 +36,8 @@ final class Direct {
     private Direct() {}
 
     static boolean canUse(Stream<? extends Member> members) {
-        return members.noneMatch(member ->
-                Modifier.isPrivate(member.getModifiers())
-                        || (member instanceof Field && Modifier.isFinal(member.getModifiers())));
+        return members.noneMatch(member -> Modifier.isPrivate(member.getModifiers())
+                || (member instanceof Field && Modifier.isFinal(member.getModifiers())));
     }
 
     /// Whether a frame of a stack trace belongs to a generated class.
@@ -51,66 +50,51 @@ final class Direct {
         Class<?> type = constructor.getDeclaringClass();
         ClassDesc node = described(type);
         boolean takesValue = constructor.getParameterCount() > 0;
-        Consumer<ClassBuilder> methods =
-                made -> {
-                    method(
-                            made,
-                            "make",
-                            MethodTypeDesc.of(CD_Object, CD_int),
-                            code -> {
-                                code.new_(node).dup();
-                                if (takesValue) {
-                                    code.iload(1);
-                                }
-                                code.invokespecial(
-                                                node,
-                                                INIT_NAME,
-                                                takesValue
-                                                        ? MethodTypeDesc.of(CD_void, CD_int)
-                                                        : MTD_void)
-                                        .dup()
-                                        .iload(1)
-                                        .putfield(node, value.getName(), CD_int)
-                                        .areturn();
-                            });
-                    method(
-                            made,
-                            "value",
-                            MethodTypeDesc.of(CD_int, CD_Object),
-                            code ->
-                                    code.aload(1)
-                                            .checkcast(node)
-                                            .getfield(node, value.getName(), CD_int)
-                                            .ireturn());
-                    method(
-                            made,
-                            "link",
-                            MethodTypeDesc.of(CD_Object, CD_Object, CD_int),
-                            code ->
-                                    eachLink(
-                                            code,
-                                            links,
-                                            (name, target) ->
-                                                    code.aload(1)
-                                                            .checkcast(node)
-                                                            .getfield(node, name, target)
-                                                            .areturn()));
-                    method(
-                            made,
-                            "link",
-                            MethodTypeDesc.of(CD_void, CD_Object, CD_int, CD_Object),
-                            code ->
-                                    eachLink(
-                                            code,
-                                            links,
-                                            (name, target) ->
-                                                    code.aload(1)
-                                                            .checkcast(node)
-                                                            .aload(3)
-                                                            .checkcast(target)
-                                                            .putfield(node, name, target)
-                                                            .return_()));
-                };
+        Consumer<ClassBuilder> methods = made -> {
+            method(made, "make", MethodTypeDesc.of(CD_Object, CD_int), code -> {
+                code.new_(node).dup();
+                if (takesValue) {
+                    code.iload(1);
+                }
+                code.invokespecial(node, INIT_NAME, takesValue ? MethodTypeDesc.of(CD_void, CD_int) : MTD_void)
+                        .dup()
+                        .iload(1)
+                        .putfield(node, value.getName(), CD_int)
+                        .areturn();
+            });
+            method(
+                    made,
+                    "value",
+                    MethodTypeDesc.of(CD_int, CD_Object),
+                    code -> code.aload(1)
+                            .checkcast(node)
+                            .getfield(node, value.getName(), CD_int)
+                            .ireturn());
+            method(
+                    made,
+                    "link",
+                    MethodTypeDesc.of(CD_Object, CD_Object, CD_int),
+                    code -> eachLink(
+                            code,
+                            links,
+                            (name, target) -> code.aload(1)
+                                    .checkcast(node)
+                                    .getfield(node, name, target)
+                                    .areturn()));
+            method(
+                    made,
+                    "link",
+                    MethodTypeDesc.of(CD_void, CD_Object, CD_int, CD_Object),
+                    code -> eachLink(
+                            code,
+                            links,
+                            (name, target) -> code.aload(1)
+                                    .checkcast(node)
+                                    .aload(3)
+                                    .checkcast(target)
+                                    .putfield(node, name, target)
+                                    .return_()));
+        };
         return generated(type, NodeAccess.class, methods);
     }
 
@@ -131,37 +115,30 @@ final class Direct {
 
     static MethodAccess method(Method method) throws ReflectiveOperationException {
         ClassDesc owner = described(method.getDeclaringClass());
-        var type =
-                MethodTypeDesc.of(
-                        described(method.getReturnType()),
-                        Arrays.stream(method.getParameterTypes()).map(Direct::described).toList());
+        var type = MethodTypeDesc.of(
+                described(method.getReturnType()),
+                Arrays.stream(method.getParameterTypes()).map(Direct::described).toList());
         boolean isStatic = Modifier.isStatic(method.getModifiers());
-        Consumer<CodeBuilder> body =
-                code -> {
-                    if (!isStatic) {
-                        code.aload(1).checkcast(owner);
-                    }
-                    for (int i = 0; i < method.getParameterCount(); i++) {
-                        code.aload(2).loadConstant(i).aaload();
-                        unbox(code, method.getParameterTypes()[i]);
-                    }
-                    if (isStatic) {
-                        code.invokestatic(owner, method.getName(), type);
-                    } else {
-                        code.invokevirtual(owner, method.getName(), type);
-                    }
-                    box(code, method.getReturnType());
-                    code.areturn();
-                };
+        Consumer<CodeBuilder> body = code -> {
+            if (!isStatic) {
+                code.aload(1).checkcast(owner);
+            }
+            for (int i = 0; i < method.getParameterCount(); i++) {
+                code.aload(2).loadConstant(i).aaload();
+                unbox(code, method.getParameterTypes()[i]);
+            }
+            if (isStatic) {
+                code.invokestatic(owner, method.getName(), type);
+            } else {
+                code.invokevirtual(owner, method.getName(), type);
+            }
+            box(code, method.getReturnType());
+            code.areturn();
+        };
         return generated(
                 method.getDeclaringClass(),
                 MethodAccess.class,
-                made ->
-                        method(
-                                made,
-                                "call",
-                                MethodTypeDesc.of(CD_Object, CD_Object, OBJECTS),
-                                body));
+                made -> method(made, "call", MethodTypeDesc.of(CD_Object, CD_Object, OBJECTS), body));
     }
 
     private static void unbox(CodeBuilder code, Class<?> type) {
@@ -189,37 +166,28 @@ final class Direct {
         return ClassDesc.ofDescriptor(type.descriptorString());
     }
 
-    private static void method(
-            ClassBuilder made, String name, MethodTypeDesc type, Consumer<CodeBuilder> body) {
+    private static void method(ClassBuilder made, String name, MethodTypeDesc type, Consumer<CodeBuilder> body) {
         made.withMethodBody(name, type, ACC_PUBLIC, body);
     }
 
     /// An object of a new class in the same package.
-    private static <T> T generated(
-            Class<?> neighbor, Class<T> implemented, Consumer<ClassBuilder> methods)
+    private static <T> T generated(Class<?> neighbor, Class<T> implemented, Consumer<ClassBuilder> methods)
             throws ReflectiveOperationException {
         if (!(neighbor.getClassLoader() instanceof MemoryClassLoader loader)) {
             throw new IllegalArgumentException(neighbor + " is not a submission's");
         }
         String name = loader.freeName(neighbor.getPackageName(), NAME);
-        byte[] bytes =
-                ClassFile.of()
-                        .build(
-                                ClassDesc.of(name),
-                                made -> {
-                                    made.withFlags(ACC_FINAL | ACC_SYNTHETIC)
-                                            .withInterfaceSymbols(described(implemented));
-                                    method(
-                                            made,
-                                            INIT_NAME,
-                                            MTD_void,
-                                            code ->
-                                                    code.aload(0)
-                                                            .invokespecial(
-                                                                    CD_Object, INIT_NAME, MTD_void)
-                                                            .return_());
-                                    methods.accept(made);
-                                });
+        byte[] bytes = ClassFile.of().build(ClassDesc.of(name), made -> {
+            made.withFlags(ACC_FINAL | ACC_SYNTHETIC).withInterfaceSymbols(described(implemented));
+            method(
+                    made,
+                    INIT_NAME,
+                    MTD_void,
+                    code -> code.aload(0)
+                            .invokespecial(CD_Object, INIT_NAME, MTD_void)
+                            .return_());
+            methods.accept(made);
+        });
         Constructor<?> constructor = loader.define(name, bytes).getDeclaredConstructor();
         constructor.setAccessible(true);
         return implemented.cast(constructor.newInstance());

@@ -137,8 +137,8 @@ final class Entry {
     /// an object that [#separate] provides.
     ///
     /// @throws InvocationTargetException with whatever the submission threw
-    @Nullable Object call(Signature.Function function, Prepared call)
-            throws InvocationTargetException {
+    @Nullable
+    Object call(Signature.Function function, Prepared call) throws InvocationTargetException {
         Object result = call(construct(new Object[0]), call);
         if (!(function.answer() instanceof Signature.Answer.RoundTrip trip)) {
             return result;

@@ -44,9 +44,8 @@ final class EntryFit {
         this.forms = new Forms(codec);
         if (signature instanceof Signature.ClassOf wanted) {
             String name = type.getSimpleName();
-            boolean isAccepted =
-                    Names.alike(name, wanted.name())
-                            || wanted.knownAs().filter(name::equals).isPresent();
+            boolean isAccepted = Names.alike(name, wanted.name())
+                    || wanted.knownAs().filter(name::equals).isPresent();
             this.typeName = isAccepted ? name : wanted.name();
             this.asked = wanted.methods();
             if (!isAccepted) {
@@ -92,16 +91,13 @@ final class EntryFit {
         java.lang.reflect.Type[] declared = null;
         if (found.isEmpty() && !asked.isEmpty()) {
             var fitting = new ArrayList<java.lang.reflect.Type[]>();
-            found =
-                    Construction.of(
-                            type,
-                            has -> {
-                                boolean fits = areTaken(types, has);
-                                if (fits) {
-                                    fitting.add(has);
-                                }
-                                return fits;
-                            });
+            found = Construction.of(type, has -> {
+                boolean fits = areTaken(types, has);
+                if (fits) {
+                    fitting.add(has);
+                }
+                return fits;
+            });
             declared = fitting.isEmpty() ? null : fitting.getFirst();
         }
         if (found.isEmpty()) {
@@ -112,12 +108,7 @@ final class EntryFit {
                             : "add a constructor " + typeName + JavaHeads.parameters(asked));
         }
         return changes.isEmpty()
-                ? Optional.of(
-                        new Entry(
-                                nodes,
-                                found.orElseThrow(),
-                                new Entry.Parameters(types, declared),
-                                operations))
+                ? Optional.of(new Entry(nodes, found.orElseThrow(), new Entry.Parameters(types, declared), operations))
                 : Optional.empty();
     }
 
@@ -127,17 +118,13 @@ final class EntryFit {
         List<Method> named = named(asked);
         namesFound += named.isEmpty() ? 0 : 1;
         // An overload with exactly the requested types comes before one that merely fits.
-        named.sort(
-                Comparator.comparing(
-                        method -> !Arrays.equals(method.getParameterTypes(), classes)));
+        named.sort(Comparator.comparing(method -> !Arrays.equals(method.getParameterTypes(), classes)));
         for (Method method : named) {
             boolean same = Arrays.equals(method.getParameterTypes(), classes);
             if ((same || areTaken(types, declared(method))) && isReturned(asked, method)) {
                 method.setAccessible(true);
                 var parameters = new Entry.Parameters(types, same ? null : declared(method));
-                operations.put(
-                        asked.name(),
-                        new Entry.Operation(access(method), parameters, asked.result()));
+                operations.put(asked.name(), new Entry.Operation(access(method), parameters, asked.result()));
                 return;
             }
         }
@@ -146,10 +133,9 @@ final class EntryFit {
 
     /// A function is called once for each test, a method of a class many times.
     private MethodAccess access(Method method) {
-        boolean direct =
-                isClass
-                        && Direct.canUse(Stream.of(method))
-                        && !method.getDeclaringClass().isInterface();
+        boolean direct = isClass
+                && Direct.canUse(Stream.of(method))
+                && !method.getDeclaringClass().isInterface();
         try {
             return direct ? Direct.method(method) : method::invoke;
         } catch (ReflectiveOperationException e) {
@@ -189,8 +175,7 @@ final class EntryFit {
             }
         }
         Arrays.stream(type.getMethods()).filter(Method::isDefault).forEach(methods::add);
-        methods.removeIf(
-                method -> method.isSynthetic() || Modifier.isAbstract(method.getModifiers()));
+        methods.removeIf(method -> method.isSynthetic() || Modifier.isAbstract(method.getModifiers()));
         return methods;
     }
 
@@ -222,14 +207,12 @@ final class EntryFit {
             return "change " + written(named.getFirst()) + " to " + line;
         }
         List<Method> others = methods(type);
-        others.removeIf(method ->
-                method.getName().equals("main")
-                        || Modifier.isPrivate(method.getModifiers())
-                        || renamed.contains(method)
-                        || asked.stream().anyMatch(other -> isCalled(method, other)));
+        others.removeIf(method -> method.getName().equals("main")
+                || Modifier.isPrivate(method.getModifiers())
+                || renamed.contains(method)
+                || asked.stream().anyMatch(other -> isCalled(method, other)));
         List<Method> fitting = new ArrayList<>(others);
-        fitting.removeIf(
-                method -> !areTaken(types, declared(method)) || !isReturned(missing, method));
+        fitting.removeIf(method -> !areTaken(types, declared(method)) || !isReturned(missing, method));
         if (fitting.size() == 1) {
             renamed.add(fitting.getFirst());
             return "rename " + fitting.getFirst().getName() + " to " + missing.name();
@@ -245,9 +228,7 @@ final class EntryFit {
         return written(method.getGenericReturnType())
                 + " "
                 + method.getName()
-                + Arrays.stream(declared(method))
-                        .map(EntryFit::written)
-                        .collect(Collectors.joining(", ", "(", ")"));
+                + Arrays.stream(declared(method)).map(EntryFit::written).collect(Collectors.joining(", ", "(", ")"));
     }
 
     private static String written(java.lang.reflect.Type declared) {

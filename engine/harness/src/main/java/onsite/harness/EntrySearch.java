@@ -32,8 +32,7 @@ final class EntrySearch {
 
     private Entry among(List<String> classNames) {
         String asked = signature instanceof Signature.ClassOf type ? type.name() : FUNCTION_CLASS;
-        Optional<String> knownAs =
-                signature instanceof Signature.ClassOf type ? type.knownAs() : Optional.empty();
+        Optional<String> knownAs = signature instanceof Signature.ClassOf type ? type.knownAs() : Optional.empty();
         EntryFit nearest = null;
         for (String name : inOrder(asked, knownAs, classNames)) {
             var fit = new EntryFit(signature, loader, name);
@@ -48,20 +47,15 @@ final class EntrySearch {
             }
         }
         throw new EntryMissing(
-                Judgement.MISFIT
-                        + (nearest == null
-                                ? "write a class " + asked
-                                : String.join("; ", nearest.changes())));
+                Judgement.MISFIT + (nearest == null ? "write a class " + asked : String.join("; ", nearest.changes())));
     }
 
-    private static List<String> inOrder(
-            String asked, Optional<String> knownAs, List<String> classNames) {
+    private static List<String> inOrder(String asked, Optional<String> knownAs, List<String> classNames) {
         var names = new ArrayList<String>();
         for (String name : classNames) {
             String simple = simple(name);
-            boolean node =
-                    Arrays.stream(Type.Linked.values())
-                            .anyMatch(type -> type.toString().equals(simple));
+            boolean node = Arrays.stream(Type.Linked.values())
+                    .anyMatch(type -> type.toString().equals(simple));
             if (!node && !simple.isEmpty() && !Character.isDigit(simple.charAt(0))) {
                 names.add(name);
             }
@@ -87,7 +81,6 @@ final class EntrySearch {
     }
 
     static String simple(String binaryName) {
-        return binaryName.substring(
-                Math.max(binaryName.lastIndexOf('.'), binaryName.lastIndexOf('$')) + 1);
+        return binaryName.substring(Math.max(binaryName.lastIndexOf('.'), binaryName.lastIndexOf('$')) + 1);
     }
 }

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// `int` and `long` stand in for each other. A test fails if its value doesn't fit in an `int`.
 final class Forms {
     private static final List<Class<?>> WHOLE = List.of(int.class, long.class);
-    private static final List<Class<?>> TEXTS =
-            List.of(String.class, CharSequence.class, char[].class);
+    private static final List<Class<?>> TEXTS = List.of(String.class, CharSequence.class, char[].class);
 
     private final Codec codec;
 
@@ -73,7 +72,8 @@ final class Forms {
     /// The same value as it is declared.
     ///
     /// @throws WrongShape if a number is too large for its declared type
-    @Nullable Object given(onsite.exercise.Type type, @Nullable Object value, Type declared) {
+    @Nullable
+    Object given(onsite.exercise.Type type, @Nullable Object value, Type declared) {
         onsite.exercise.@Nullable Type element = elementOf(type);
         Class<?> raw = raw(declared);
         if (value == null || raw.isInstance(value) && element == null) {
@@ -114,9 +114,7 @@ final class Forms {
         if (value instanceof Integer number && bare.equals(double.class)) {
             return number.doubleValue();
         }
-        return value instanceof String text && bare.equals(char[].class)
-                ? text.toCharArray()
-                : value;
+        return value instanceof String text && bare.equals(char[].class) ? text.toCharArray() : value;
     }
 
     private static onsite.exercise.@Nullable Type elementOf(onsite.exercise.Type type) {

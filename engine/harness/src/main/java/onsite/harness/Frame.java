@@ -22,7 +22,10 @@ public record Frame(int kind, byte[] body) {
     static final int HEAD_BYTES = 8;
 
     public void writeTo(OutputStream out) throws IOException {
-        out.write(littleEndian(new byte[HEAD_BYTES]).putInt(kind).putInt(body.length).array());
+        out.write(littleEndian(new byte[HEAD_BYTES])
+                .putInt(kind)
+                .putInt(body.length)
+                .array());
         out.write(body);
     }
 

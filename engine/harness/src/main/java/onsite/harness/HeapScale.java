@@ -30,7 +30,8 @@ final class HeapScale {
 
     /// A test whose input is in memory.
     private interface Loaded {
-        @Nullable Object run() throws InvocationTargetException;
+        @Nullable
+        Object run() throws InvocationTargetException;
     }
 
     /// @param looks how often what is live is looked at, each for a full collection; with 0 the
@@ -61,8 +62,7 @@ final class HeapScale {
         };
     }
 
-    private long live(byte[] test, long share)
-            throws InvocationTargetException, InterruptedException {
+    private long live(byte[] test, long share) throws InvocationTargetException, InterruptedException {
         var looking = new Looking(share);
         var thread = new Thread(looking, "looking");
         thread.setDaemon(true);

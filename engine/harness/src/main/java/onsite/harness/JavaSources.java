@@ -38,18 +38,15 @@ final class JavaSources implements AutoCloseable {
     /// javac says the same of a misspelled variable, as in `nod.next.val`. So the name has to start
     /// like a library's.
     private static final Pattern NO_PACKAGE =
-            Pattern.compile(
-                    "package ((?:(?:com|org|io|net|edu|it\\.unimi|gnu|javax|javafx|jakarta|android|kotlin"
-                            + "|scala)\\.|lombok|junit)[\\w.]*) does not exist");
+            Pattern.compile("package ((?:(?:com|org|io|net|edu|it\\.unimi|gnu|javax|javafx|jakarta|android|kotlin"
+                    + "|scala)\\.|lombok|junit)[\\w.]*) does not exist");
 
-    private static final Pattern PUBLIC_TYPE =
-            Pattern.compile(
-                    "^[ \\t]*public\\s+(?:(?:final|abstract|sealed|non-sealed|strictfp)\\s+)*+(?:class|interface|enum|record)\\s+(\\w+)",
-                    Pattern.MULTILINE);
+    private static final Pattern PUBLIC_TYPE = Pattern.compile(
+            "^[ \\t]*public\\s+(?:(?:final|abstract|sealed|non-sealed|strictfp)\\s+)*+(?:class|interface|enum|record)\\s+(\\w+)",
+            Pattern.MULTILINE);
 
     private final JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
-    private final StandardJavaFileManager jdk =
-            javac.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
+    private final StandardJavaFileManager jdk = javac.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
 
     private final Outputs keptOutputs = new Outputs(jdk, false);
     private final Optional<KeptCompiler> kept;
@@ -72,11 +69,7 @@ final class JavaSources implements AutoCloseable {
     record Message(String file, long line, long column, boolean error, String text) {}
 
     /// @param exhausted whether the compiler gave up, and should not be asked again
-    record Result(
-            boolean success,
-            boolean exhausted,
-            List<Message> messages,
-            Map<String, byte[]> classes) {}
+    record Result(boolean success, boolean exhausted, List<Message> messages, Map<String, byte[]> classes) {}
 
     /// Compiles twice, because a kept compiler takes another path when it's reused.
     void rehearse() {
@@ -85,10 +78,7 @@ final class JavaSources implements AutoCloseable {
     }
 
     private void rehearseOnce() {
-        compile(
-                Map.of(
-                        "Solution.java",
-                        """
+        compile(Map.of("Solution.java", """
                         class Solution {
                             record Pair(int a, int b) {}
                             int[] solve(int[] nums, String text) {
@@ -102,8 +92,7 @@ final class JavaSources implements AutoCloseable {
                                 return seen.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
                             }
                         }
-                        """),
-                Mode.SOLUTION);
+                        """), Mode.SOLUTION);
     }
 
     /// Only a fresh compiler reports errors, or sees a `package`, which a kept one would remember.
@@ -111,14 +100,7 @@ final class JavaSources implements AutoCloseable {
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var outputs = new Outputs(jdk, mode == Mode.AUTHOR);
         var options =
-                List.of(
-                        "-proc:none",
-                        "-g",
-                        "-nowarn",
-                        "-Xlint:none",
-                        "-XDuseUnsharedTable=true",
-                        "-Xmaxerrs",
-                        "50");
+                List.of("-proc:none", "-g", "-nowarn", "-Xlint:none", "-XDuseUnsharedTable=true", "-Xmaxerrs", "50");
         boolean success;
         try {
             var sources = new ArrayList<JavaFileObject>();
@@ -133,15 +115,13 @@ final class JavaSources implements AutoCloseable {
                     && kept.get().compiles(keptOutputs, options, sources)) {
                 return new Result(true, false, List.of(), keptOutputs.classes());
             }
-            success =
-                    javac.getTask(new StringWriter(), outputs, diagnostics, options, null, sources)
-                            .call();
+            success = javac.getTask(new StringWriter(), outputs, diagnostics, options, null, sources)
+                    .call();
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             return gaveUp();
         }
         if (mode == Mode.SOLUTION
-                && diagnostics.getDiagnostics().stream()
-                        .anyMatch(each -> AMBIGUOUS.equals(each.getCode()))) {
+                && diagnostics.getDiagnostics().stream().anyMatch(each -> AMBIGUOUS.equals(each.getCode()))) {
             return compile(files, Mode.PLAIN); // such as List, where java.awt.* is imported
         }
         var messages = new ArrayList<Message>();
@@ -153,15 +133,12 @@ final class JavaSources implements AutoCloseable {
             long line = Math.max(0, diagnostic.getLineNumber());
             long column = Math.max(0, diagnostic.getColumnNumber());
             boolean known = diagnostic.getSource() instanceof Source;
-            messages.add(
-                    new Message(
-                            known ? ((Source) diagnostic.getSource()).name : "",
-                            line,
-                            known
-                                    ? ((Source) diagnostic.getSource()).columnOf(line, column)
-                                    : column,
-                            true,
-                            shortened(diagnostic.getMessage(Locale.ROOT))));
+            messages.add(new Message(
+                    known ? ((Source) diagnostic.getSource()).name : "",
+                    line,
+                    known ? ((Source) diagnostic.getSource()).columnOf(line, column) : column,
+                    true,
+                    shortened(diagnostic.getMessage(Locale.ROOT))));
         }
         if (!success && messages.isEmpty()) {
             return gaveUp(); // javac swallows its own stack overflow and says nothing
@@ -178,14 +155,11 @@ final class JavaSources implements AutoCloseable {
         for (Message each : messages) {
             Matcher name = NO_PACKAGE.matcher(each.text());
             if (name.matches()) {
-                String sentence =
-                        "the library "
-                                + name.group(1)
-                                + " is missing: Onsite has Java's standard library and"
-                                + " javafx.util.Pair";
-                missing.putIfAbsent(
-                        sentence,
-                        new Message(each.file(), each.line(), each.column(), true, sentence));
+                String sentence = "the library "
+                        + name.group(1)
+                        + " is missing: Onsite has Java's standard library and"
+                        + " javafx.util.Pair";
+                missing.putIfAbsent(sentence, new Message(each.file(), each.line(), each.column(), true, sentence));
             }
         }
         return List.copyOf(missing.values());
@@ -194,13 +168,7 @@ final class JavaSources implements AutoCloseable {
     /// The source nests too deeply, or needs more memory than a compilation is given. What state
     /// javac is in after that, nobody knows.
     private static Result gaveUp() {
-        var message =
-                new Message(
-                        "",
-                        0,
-                        0,
-                        true,
-                        "the compiler gave up: something nests too deeply or is too large");
+        var message = new Message("", 0, 0, true, "the compiler gave up: something nests too deeply or is too large");
         return new Result(false, true, List.of(message), Map.of());
     }
 
@@ -230,10 +198,7 @@ final class JavaSources implements AutoCloseable {
         private Source(String name, String text, Mode mode, String bare) {
             super(URI.create("string:///" + typeName(name, bare) + ".java"), Kind.SOURCE);
             this.name = name;
-            this.imports =
-                    mode == Mode.SOLUTION
-                            ? Optional.of(new UsualImports(text, bare))
-                            : Optional.empty();
+            this.imports = mode == Mode.SOLUTION ? Optional.of(new UsualImports(text, bare)) : Optional.empty();
             this.text = imports.map(UsualImports::text).orElse(text);
         }
 
@@ -278,9 +243,7 @@ final class JavaSources implements AutoCloseable {
         public JavaFileObject getJavaFileForOutput(
                 Location location, String className, JavaFileObject.Kind kind, FileObject sibling) {
             return new SimpleJavaFileObject(
-                    URI.create(
-                            "memory:///" + className.replaceAll("[^A-Za-z0-9_$.]", "_") + ".class"),
-                    kind) {
+                    URI.create("memory:///" + className.replaceAll("[^A-Za-z0-9_$.]", "_") + ".class"), kind) {
                 @Override
                 public OutputStream openOutputStream() {
                     var bytes = new ByteArrayOutputStream();
@@ -293,13 +256,9 @@ final class JavaSources implements AutoCloseable {
         /// A submission sees the JDK only: neither the harness nor files around it.
         @Override
         public Iterable<JavaFileObject> list(
-                Location location,
-                String packageName,
-                Set<JavaFileObject.Kind> kinds,
-                boolean recurse)
+                Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse)
                 throws IOException {
-            if (location == StandardLocation.CLASS_PATH
-                    && !(author && packageName.startsWith("onsite.tests"))) {
+            if (location == StandardLocation.CLASS_PATH && !(author && packageName.startsWith("onsite.tests"))) {
                 return List.of();
             }
             return location == StandardLocation.SOURCE_PATH

@@ -185,7 +185,8 @@ final class JsonReader {
     }
 
     /// Any value: a list, a string, true or false, null, a whole number as Long or else a Double.
-    @Nullable Object readAny() {
+    @Nullable
+    Object readAny() {
         if (skip("null")) {
             return null;
         }
@@ -210,9 +211,7 @@ final class JsonReader {
 
     private IllegalArgumentException unexpected(String wanted) {
         int from = Math.min(at, text.length);
-        String found =
-                new String(text, from, Math.min(20, text.length - from), StandardCharsets.UTF_8);
-        return new IllegalArgumentException(
-                "expected " + wanted + " at " + at + ", found: " + found);
+        String found = new String(text, from, Math.min(20, text.length - from), StandardCharsets.UTF_8);
+        return new IllegalArgumentException("expected " + wanted + " at " + at + ", found: " + found);
     }
 }

@@ -34,8 +34,7 @@ final class JsonWriter {
         if (Character.isHighSurrogate(c)) {
             return i + 1 == value.length() || !Character.isLowSurrogate(value.charAt(i + 1));
         }
-        return Character.isLowSurrogate(c)
-                && (i == 0 || !Character.isHighSurrogate(value.charAt(i - 1)));
+        return Character.isLowSurrogate(c) && (i == 0 || !Character.isHighSurrogate(value.charAt(i - 1)));
     }
 
     private static void escape(StringBuilder out, char c) {

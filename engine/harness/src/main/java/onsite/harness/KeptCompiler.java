@@ -28,19 +28,14 @@ final class KeptCompiler {
         Class<?> type = Class.forName(POOL);
         Class<?> workerType = Class.forName(POOL + "$Worker");
         this.pool = type.getConstructor(int.class).newInstance(1);
-        this.getTask =
-                Arrays.stream(type.getMethods())
-                        .filter(method -> method.getName().equals("getTask"))
-                        .findFirst()
-                        .orElseThrow(NoSuchMethodException::new);
-        this.worker =
-                Proxy.newProxyInstance(
-                        workerType.getClassLoader(),
-                        new Class<?>[] {workerType},
-                        (_, _, arguments) ->
-                                ((JavaCompiler.CompilationTask)
-                                                Objects.requireNonNull(arguments)[0])
-                                        .call());
+        this.getTask = Arrays.stream(type.getMethods())
+                .filter(method -> method.getName().equals("getTask"))
+                .findFirst()
+                .orElseThrow(NoSuchMethodException::new);
+        this.worker = Proxy.newProxyInstance(
+                workerType.getClassLoader(),
+                new Class<?>[] {workerType},
+                (_, _, arguments) -> ((JavaCompiler.CompilationTask) Objects.requireNonNull(arguments)[0]).call());
     }
 
     /// Empty if this JVM doesn't allow it.
@@ -57,16 +52,7 @@ final class KeptCompiler {
     boolean compiles(JavaFileManager files, List<String> options, List<JavaFileObject> sources) {
         try {
             var unread = new DiagnosticCollector<JavaFileObject>();
-            return (Boolean)
-                    getTask.invoke(
-                            pool,
-                            Writer.nullWriter(),
-                            files,
-                            unread,
-                            options,
-                            null,
-                            sources,
-                            worker);
+            return (Boolean) getTask.invoke(pool, Writer.nullWriter(), files, unread, options, null, sources, worker);
         } catch (ReflectiveOperationException | IllegalArgumentException _) {
             return false;
         }

@@ -47,7 +47,8 @@ final class Lines {
     }
 
     /// @return null at the end of the stream
-    @Nullable Frame nextFrame() throws IOException {
+    @Nullable
+    Frame nextFrame() throws IOException {
         byte[] head = new byte[Frame.HEAD_BYTES];
         if (!fill(head)) {
             return null;
@@ -96,7 +97,8 @@ final class Lines {
     }
 
     /// @return null at the end of the stream
-    @Nullable String next() throws IOException {
+    @Nullable
+    String next() throws IOException {
         byte[] line = nextBytes();
         return line == null ? null : new String(line, StandardCharsets.UTF_8);
     }
@@ -148,9 +150,7 @@ final class Lines {
         for (int i = 0; i < count; i++) {
             String line = require();
             int space = line.indexOf(' ');
-            classes.put(
-                    line.substring(0, space),
-                    Base64.getDecoder().decode(line.substring(space + 1)));
+            classes.put(line.substring(0, space), Base64.getDecoder().decode(line.substring(space + 1)));
         }
         return classes;
     }

@@ -5,5 +5,6 @@ import org.jspecify.annotations.Nullable;
 /// A method of a submission. Public, because generated classes implement it.
 public interface MethodAccess {
     /// @throws Throwable whatever the submission throws
-    @Nullable Object call(Object target, @Nullable Object[] arguments) throws Throwable;
+    @Nullable
+    Object call(Object target, @Nullable Object[] arguments) throws Throwable;
 }

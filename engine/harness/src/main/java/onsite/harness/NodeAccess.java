@@ -9,7 +9,8 @@ public interface NodeAccess {
     int value(Object node);
 
     /// @param i 0 for `next`, `left` or `neighbors`, 1 for `right` or `random`
-    @Nullable Object link(Object node, int i);
+    @Nullable
+    Object link(Object node, int i);
 
     void link(Object node, int i, @Nullable Object target);
 }

@@ -58,9 +58,7 @@ final class RunSession {
             Optional<Entry> loaded = entry(signature);
             int threadsBefore = Thread.activeCount();
             int index = 0;
-            for (Frame frame = in.nextFrame();
-                    frame != null && loaded.isPresent();
-                    frame = in.nextFrame()) {
+            for (Frame frame = in.nextFrame(); frame != null && loaded.isPresent(); frame = in.nextFrame()) {
                 if (frame.kind() == Frame.PROGRAM) {
                     if (Thread.activeCount() > threadsBefore) {
                         return;
@@ -161,10 +159,7 @@ final class RunSession {
         } catch (RuntimeException | Error e) {
             // a class of the submission does not load, or the value it answered is code of its own
             prints.flush();
-            Throwable cause =
-                    e instanceof ExceptionInInitializerError && e.getCause() != null
-                            ? e.getCause()
-                            : e;
+            Throwable cause = e instanceof ExceptionInInitializerError && e.getCause() != null ? e.getCause() : e;
             send("error", clock.nanos(), described(cause));
         }
     }
@@ -201,10 +196,7 @@ final class RunSession {
     private void weigh(HeapScale scale, Frame frame) throws IOException {
         try {
             HeapScale.Weight weight = scale.weigh(frame.body(), frame.kind() - Frame.WEIGH);
-            send(
-                    "ok",
-                    0,
-                    "[" + weight.allocated() + "," + weight.live() + "," + weight.input() + "]");
+            send("ok", 0, "[" + weight.allocated() + "," + weight.live() + "," + weight.input() + "]");
         } catch (InvocationTargetException e) {
             send("error", 0, described(e.getCause() == null ? e : e.getCause()));
         } catch (InterruptedException | RuntimeException | Error e) {
@@ -213,16 +205,10 @@ final class RunSession {
     }
 
     private static void writeAnswer(
-            Signature.Function function,
-            Codec codec,
-            Entry.Prepared call,
-            @Nullable Object result,
-            StringBuilder out) {
+            Signature.Function function, Codec codec, Entry.Prepared call, @Nullable Object result, StringBuilder out) {
         Signature.Answer answer = function.answer();
         Optional<String> argument =
-                answer instanceof Signature.Answer.Copy copy
-                        ? Optional.of(copy.name())
-                        : answer.argument();
+                answer instanceof Signature.Answer.Copy copy ? Optional.of(copy.name()) : answer.argument();
         if (argument.isEmpty()) {
             codec.write(function.answerType(), result, out);
             return;
@@ -238,10 +224,7 @@ final class RunSession {
     }
 
     private static void writeResults(
-            Codec codec,
-            List<Entry.Prepared> calls,
-            List<@Nullable Object> results,
-            StringBuilder out) {
+            Codec codec, List<Entry.Prepared> calls, List<@Nullable Object> results, StringBuilder out) {
         out.append('[');
         for (int i = 0; i < calls.size(); i++) {
             out.append(i == 0 ? "" : ",");
@@ -286,8 +269,7 @@ final class RunSession {
             if (Direct.isOurs(frame) || frame.getClassName().startsWith("onsite.harness.")) {
                 break;
             }
-            if (MemoryClassLoader.NAME.equals(frame.getClassLoaderName())
-                    && frame.getLineNumber() > 0) {
+            if (MemoryClassLoader.NAME.equals(frame.getClassLoaderName()) && frame.getLineNumber() > 0) {
                 return frame.getLineNumber();
             }
         }
@@ -303,8 +285,6 @@ final class RunSession {
     }
 
     private static String shortened(String text) {
-        return text.length() <= MESSAGE_CHARACTERS_MAX
-                ? text
-                : text.substring(0, MESSAGE_CHARACTERS_MAX) + "…";
+        return text.length() <= MESSAGE_CHARACTERS_MAX ? text : text.substring(0, MESSAGE_CHARACTERS_MAX) + "…";
     }
 }

@@ -32,10 +32,7 @@ public final class RunWorker {
     public static void main(String[] args) throws IOException, InterruptedException {
         InputStream judge = new FileInputStream(FileDescriptor.in);
         OutputStream answers = new FileOutputStream(FileDescriptor.out);
-        var prints =
-                new MarkedPrints(
-                        new BufferedOutputStream(
-                                new FileOutputStream(FileDescriptor.err), 1 << 13));
+        var prints = new MarkedPrints(new BufferedOutputStream(new FileOutputStream(FileDescriptor.err), 1 << 13));
         System.setIn(InputStream.nullInputStream());
         System.setOut(prints);
         System.setErr(prints);
@@ -46,16 +43,12 @@ public final class RunWorker {
         answers.write("ready\n".getBytes(StandardCharsets.UTF_8));
         var session = new RunSession(new Lines(judge), answers, prints);
         var thread = new Thread(null, session::run, "submission", STACK_BYTES);
-        var watch =
-                new Thread(
-                        new DeadlockWatch(
-                                thread,
-                                session::isTesting,
-                                waiting -> {
-                                    session.deadlocked(waiting);
-                                    Runtime.getRuntime().halt(0);
-                                }),
-                        "deadlock-watch");
+        var watch = new Thread(
+                new DeadlockWatch(thread, session::isTesting, waiting -> {
+                    session.deadlocked(waiting);
+                    Runtime.getRuntime().halt(0);
+                }),
+                "deadlock-watch");
         watch.setDaemon(true);
         watch.start(); // first, so that the session finds it among the threads that it counts
         thread.start();
@@ -70,9 +63,7 @@ public final class RunWorker {
     /// Loads and links; nothing is compiled for it, as what the JIT compiler spends here it spends
     /// for every submission.
     private static void rehearse() throws IOException {
-        var script =
-                new StringBuilder(
-                        """
+        var script = new StringBuilder("""
                         rehearsal
                         function
                         return
@@ -80,8 +71,7 @@ public final class RunWorker {
                         2
                         """);
         for (String name : List.of("Solution", "Solution$ListNode")) {
-            try (InputStream in =
-                    RunWorker.class.getResourceAsStream("rehearsal/" + name + ".class")) {
+            try (InputStream in = RunWorker.class.getResourceAsStream("rehearsal/" + name + ".class")) {
                 if (in == null) {
                     return; // only the first verdict would be slower
                 }

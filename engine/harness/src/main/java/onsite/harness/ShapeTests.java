@@ -186,18 +186,15 @@ final class ShapeTests {
         return tests;
     }
 
-    private static AuthoredSuite.Written test(
-            Family family, Variant<Input> variant, int size, String json) {
+    private static AuthoredSuite.Written test(Family family, Variant<Input> variant, int size, String json) {
         return new AuthoredSuite.Written("shape", size, name(family, variant) + " n=" + size, json);
     }
 
     /// Those with the most different values first, which can take on any other shape.
     private List<Family> richestFirst() {
         return suite.scaleFamilies().stream()
-                .sorted(
-                        Comparator.comparingLong((Family family) ->
-                                        Profile.richness(family.make(family.largest())))
-                                .reversed())
+                .sorted(Comparator.comparingLong((Family family) -> Profile.richness(family.make(family.largest())))
+                        .reversed())
                 .toList();
     }
 
@@ -216,12 +213,11 @@ final class ShapeTests {
             Family family = families.get(i % families.size());
             int number = FIRST_OWN + i;
             int way = i / families.size() % 3;
-            Variant<Input> variant =
-                    way == 0 || (way == 1 && variants.isEmpty())
-                            ? new Variant<>("", input -> input)
-                            : way == 1
-                                    ? variants.get(random.between(0, variants.size() - 1))
-                                    : new Variant<>("", input -> arbitrary.make(input, random));
+            Variant<Input> variant = way == 0 || (way == 1 && variants.isEmpty())
+                    ? new Variant<>("", input -> input)
+                    : way == 1
+                            ? variants.get(random.between(0, variants.size() - 1))
+                            : new Variant<>("", input -> arbitrary.make(input, random));
             boolean raises = random.chance(0.5);
             Sort sort = way == 0 && !raises ? MORE : MIXED;
             add(tests, sort, raises, variant, () -> family.make(number), random);
@@ -236,9 +232,8 @@ final class ShapeTests {
         for (int i = 0; i < 3 * CROWDED_MAX && !families.isEmpty(); i++) {
             if (tests.size() < CROWDED_MAX) {
                 Input input = families.get(i % families.size()).make(FIRST_OWN + i);
-                Optional<String> json =
-                        Magnitudes.crowded(input, random, writer)
-                                .filter(text -> text.length() <= CROWDED.charactersMax());
+                Optional<String> json = Magnitudes.crowded(input, random, writer)
+                        .filter(text -> text.length() <= CROWDED.charactersMax());
                 add(tests, CROWDED, json);
             }
         }
@@ -269,10 +264,7 @@ final class ShapeTests {
         var tests = new ArrayList<AuthoredSuite.Written>();
         for (int i = 0; i < LONGER_TRIES && tests.size() < LONGER_MAX; i++) {
             Family family = families.get((i + i / variants.size()) % families.size());
-            int size =
-                    Math.min(
-                            random.between(50, 300) * random.pick(1, 3, 10),
-                            family.largest() / LONGER_PART);
+            int size = Math.min(random.between(50, 300) * random.pick(1, 3, 10), family.largest() / LONGER_PART);
             Variant<Input> variant = variants.get(i % variants.size());
             add(tests, LONGER, i % 4 != 0, variant, () -> family.make(size), random);
         }
@@ -293,9 +285,7 @@ final class ShapeTests {
             json = writer.apply(input).filter(text -> text.length() <= sort.charactersMax());
             if (raises && json.isPresent()) {
                 boolean amounts = tests.size() % (sort.equals(LONGER) ? 3 : 8) == 0;
-                json =
-                        Magnitudes.raised(input, amounts, random, writer)
-                                .or(() -> writer.apply(input));
+                json = Magnitudes.raised(input, amounts, random, writer).or(() -> writer.apply(input));
             }
         } catch (RuntimeException e) {
             // as in [#changed]
@@ -305,13 +295,8 @@ final class ShapeTests {
 
     private void add(List<AuthoredSuite.Written> tests, Sort sort, Optional<String> json) {
         json.filter(written::add)
-                .ifPresent(text ->
-                        tests.add(
-                                new AuthoredSuite.Written(
-                                        sort.kind(),
-                                        0,
-                                        sort.name() + " " + (tests.size() + 1),
-                                        text)));
+                .ifPresent(text -> tests.add(
+                        new AuthoredSuite.Written(sort.kind(), 0, sort.name() + " " + (tests.size() + 1), text)));
     }
 
     private List<Input> examples() {

@@ -36,26 +36,20 @@ final class SubmissionNodes implements Nodes {
     private record Shape(Class<?> type, NodeAccess nodes, int links) {
         static Shape of(Class<?> type, String... links) throws ReflectiveOperationException {
             Optional<Construction> bare = Construction.of(type, takes -> takes.length == 0);
-            Construction construction =
-                    bare.or(() ->
-                                    Construction.of(
-                                            type,
-                                            takes ->
-                                                    Arrays.equals(
-                                                            takes, new Class<?>[] {int.class})))
-                            .orElseThrow(NoSuchMethodException::new);
+            Construction construction = bare.or(() ->
+                            Construction.of(type, takes -> Arrays.equals(takes, new Class<?>[] {int.class})))
+                    .orElseThrow(NoSuchMethodException::new);
             Field value = field(type, "val");
             var fields = new ArrayList<Field>();
             for (String link : links) {
                 fields.add(field(type, link));
             }
             Optional<Constructor<?>> constructor = construction.alone();
-            boolean open =
-                    Direct.canUse(Stream.concat(Stream.of(value), fields.stream()))
-                            && constructor
-                                    .filter(each -> Direct.canUse(Stream.of(each)))
-                                    .isPresent()
-                            && value.getType() == int.class;
+            boolean open = Direct.canUse(Stream.concat(Stream.of(value), fields.stream()))
+                    && constructor
+                            .filter(each -> Direct.canUse(Stream.of(each)))
+                            .isPresent()
+                    && value.getType() == int.class;
             return new Shape(
                     type,
                     open
@@ -71,8 +65,7 @@ final class SubmissionNodes implements Nodes {
         }
     }
 
-    private record Reflected(
-            Construction construction, boolean takesValue, Field val, List<Field> links)
+    private record Reflected(Construction construction, boolean takesValue, Field val, List<Field> links)
             implements NodeAccess {
         @Override
         public Object make(int val) {
@@ -114,24 +107,20 @@ final class SubmissionNodes implements Nodes {
     }
 
     private Shape shape(Type.Linked type) {
-        return shapes.computeIfAbsent(
-                type,
-                missing -> {
-                    try {
-                        Class<?> loaded = load(missing);
-                        return switch (missing) {
-                            case LIST_NODE -> Shape.of(loaded, "next");
-                            case TREE_NODE -> Shape.of(loaded, "left", "right");
-                            case GRAPH_NODE -> Shape.of(loaded, "neighbors");
-                            case RANDOM_NODE -> Shape.of(loaded, "next", "random");
-                        };
-                    } catch (ReflectiveOperationException e) {
-                        throw new EntryMissing(
-                                "The judge can't create your "
-                                        + missing
-                                        + ": remove your declaration to use the judge's");
-                    }
-                });
+        return shapes.computeIfAbsent(type, missing -> {
+            try {
+                Class<?> loaded = load(missing);
+                return switch (missing) {
+                    case LIST_NODE -> Shape.of(loaded, "next");
+                    case TREE_NODE -> Shape.of(loaded, "left", "right");
+                    case GRAPH_NODE -> Shape.of(loaded, "neighbors");
+                    case RANDOM_NODE -> Shape.of(loaded, "next", "random");
+                };
+            } catch (ReflectiveOperationException e) {
+                throw new EntryMissing(
+                        "The judge can't create your " + missing + ": remove your declaration to use the judge's");
+            }
+        });
     }
 
     private Class<?> load(Type.Linked type) throws ClassNotFoundException {
@@ -153,8 +142,7 @@ final class SubmissionNodes implements Nodes {
             } catch (ClassNotFoundException _) {
                 int nested = around.lastIndexOf('$');
                 if (nested < 0) {
-                    return loader.loadClass(
-                            around.substring(0, around.lastIndexOf('.') + 1) + name);
+                    return loader.loadClass(around.substring(0, around.lastIndexOf('.') + 1) + name);
                 }
                 around = around.substring(0, nested);
             }
@@ -174,7 +162,8 @@ final class SubmissionNodes implements Nodes {
     /// Builds the nodes of a table; see `onsite.workshop.wire.NodeTable`.
     ///
     /// @return the first one, if there is any
-    @Nullable Object build(Type.Linked type, int[] values, int[] links) {
+    @Nullable
+    Object build(Type.Linked type, int[] values, int[] links) {
         Shape shape = shape(type);
         NodeAccess access = shape.nodes();
         Object[] nodes = new Object[values.length];
@@ -202,7 +191,8 @@ final class SubmissionNodes implements Nodes {
     }
 
     /// The tree's node with the value of `node`, or `node` itself if it has none.
-    @Nullable Object inTree(@Nullable Object root, @Nullable Object node) {
+    @Nullable
+    Object inTree(@Nullable Object root, @Nullable Object node) {
         if (root == null || node == null) {
             return node;
         }
@@ -272,8 +262,7 @@ final class SubmissionNodes implements Nodes {
                     append(links, numbers.of(neighbor));
                 }
             } else {
-                throw new WrongShape(
-                        "node " + shape.nodes().value(node) + " has no list of neighbors");
+                throw new WrongShape("node " + shape.nodes().value(node) + " has no list of neighbors");
             }
         }
         out.append("],\"links\":[").append(links);

@@ -18,8 +18,7 @@ final class UsualImports {
     private static final Pattern MATH =
             Pattern.compile("\\bBig(?:Integer|Decimal)\\b|\\bRoundingMode\\b|\\bMathContext\\b");
     private static final Pattern ATOMIC = Pattern.compile("\\bAtomic[A-Z]");
-    private static final Pattern CONCURRENT =
-            Pattern.compile("\\bConcurrent[A-Z]|\\bThreadLocalRandom\\b");
+    private static final Pattern CONCURRENT = Pattern.compile("\\bConcurrent[A-Z]|\\bThreadLocalRandom\\b");
     private static final Pattern REGEX = Pattern.compile("\\bPattern\\.[a-z]");
     private static final int TAB = 8;
 
@@ -45,7 +44,8 @@ final class UsualImports {
             imports.append(' ');
         }
         this.text = source.substring(0, at) + imports + source.substring(at);
-        this.line = 1 + (int) source.substring(0, at).chars().filter(c -> c == '\n').count();
+        this.line =
+                1 + (int) source.substring(0, at).chars().filter(c -> c == '\n').count();
         this.column = at - (source.lastIndexOf('\n', at - 1) + 1);
         this.length = imports.length();
     }

@@ -7,8 +7,7 @@ import java.util.regex.Pattern;
 final class UsualPair {
     static final String FILE = "Pair.java";
 
-    static final String SOURCE =
-            """
+    static final String SOURCE = """
             package javafx.util;
 
             public class Pair<K, V> implements java.io.Serializable {
@@ -48,8 +47,7 @@ final class UsualPair {
             """;
 
     private static final Pattern USED = Pattern.compile("\\bPair\\b");
-    private static final Pattern DECLARED =
-            Pattern.compile("\\b(?:class|record|interface|enum)\\s+Pair\\b");
+    private static final Pattern DECLARED = Pattern.compile("\\b(?:class|record|interface|enum)\\s+Pair\\b");
 
     private UsualPair() {}
 

@@ -92,8 +92,7 @@ public final class Rand {
     /// n different numbers in random order; the range must hold at least n.
     public int[] distinctInts(int n, int low, int high) {
         if ((long) high - low + 1 < n) {
-            throw new IllegalArgumentException(
-                    n + " different numbers do not fit between " + low + " and " + high);
+            throw new IllegalArgumentException(n + " different numbers do not fit between " + low + " and " + high);
         }
         long range = (long) high - low + 1;
         if (range <= 4L * n) {
@@ -164,10 +163,7 @@ public final class Rand {
         int[][] edges = new int[Math.max(0, n - 1)][];
         for (int i = 1; i < n; i++) {
             int parent = between(0, i - 1);
-            edges[i - 1] =
-                    chance(0.5)
-                            ? new int[] {name[parent], name[i]}
-                            : new int[] {name[i], name[parent]};
+            edges[i - 1] = chance(0.5) ? new int[] {name[parent], name[i]} : new int[] {name[i], name[parent]};
         }
         shuffle(edges);
         return edges;

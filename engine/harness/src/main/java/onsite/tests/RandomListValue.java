@@ -8,8 +8,7 @@ package onsite.tests;
 public record RandomListValue(int[] values, int[] randoms) {
     public RandomListValue {
         if (values.length != randoms.length) {
-            throw new IllegalArgumentException(
-                    values.length + " nodes need " + values.length + " random links");
+            throw new IllegalArgumentException(values.length + " nodes need " + values.length + " random links");
         }
     }
 }

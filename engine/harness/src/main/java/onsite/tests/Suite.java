@@ -87,12 +87,7 @@ public final class Suite {
         randomFamilies.add(new Family(family, 0, (random, n) -> generator.make(random)));
         for (int i = 1; i <= count; i++) {
             int number = i;
-            add(
-                    new TestInput(
-                            Kind.RANDOM,
-                            family + " " + i,
-                            0,
-                            () -> generator.make(Rand.of(family, number))));
+            add(new TestInput(Kind.RANDOM, family + " " + i, 0, () -> generator.make(Rand.of(family, number))));
         }
     }
 
@@ -114,8 +109,7 @@ public final class Suite {
         if (generator == null) {
             throw new IllegalArgumentException("there is no scale family '" + family + "'");
         }
-        return new TestInput(
-                Kind.SCALE, family + " n=" + n, n, () -> generator.make(Rand.of(family, n), n));
+        return new TestInput(Kind.SCALE, family + " n=" + n, n, () -> generator.make(Rand.of(family, n), n));
     }
 
     /// The same families, without tests. A scale family ends at its largest size that passes the
@@ -144,15 +138,13 @@ public final class Suite {
 
     private void begin(String family) {
         if (!families.add(family)) {
-            throw new IllegalArgumentException(
-                    "two families are called '" + family + "': give each its own name");
+            throw new IllegalArgumentException("two families are called '" + family + "': give each its own name");
         }
     }
 
     private void add(TestInput test) {
         if (tests.size() == TESTS_MAX) {
-            throw new IllegalStateException(
-                    "more than " + TESTS_MAX + " tests: make the families smaller");
+            throw new IllegalStateException("more than " + TESTS_MAX + " tests: make the families smaller");
         }
         tests.add(test);
     }

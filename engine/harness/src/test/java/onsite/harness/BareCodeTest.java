@@ -46,8 +46,7 @@ class BareCodeTest {
 
     @Test
     void aTextBlockHasLinesAndQuotesOfItsOwn() {
-        assertBlank(
-                "s = \"\"\"\n class Old \" \\\"\"\" class Old\n \"\"\";", "Old", BareCode::java);
+        assertBlank("s = \"\"\"\n class Old \" \\\"\"\" class Old\n \"\"\";", "Old", BareCode::java);
         assertKept("s = \"\"\"\n \" \"\"\"; class Kept", BareCode::java);
         assertKept("s = \"\"; class Kept {} // \"", BareCode::java);
     }

@@ -16,12 +16,8 @@ class JsonReaderTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 15, 16, 17, 33, 5_000})
     void integersOfAnyArraySurviveTheWay(int length) {
-        int[] values =
-                Rand.seeded(length).ints(length, Integer.MIN_VALUE / 2, Integer.MAX_VALUE / 2);
-        String json =
-                Arrays.stream(values)
-                        .mapToObj(String::valueOf)
-                        .collect(Collectors.joining(",", "[", "]"));
+        int[] values = Rand.seeded(length).ints(length, Integer.MIN_VALUE / 2, Integer.MAX_VALUE / 2);
+        String json = Arrays.stream(values).mapToObj(String::valueOf).collect(Collectors.joining(",", "[", "]"));
 
         assertThat(new JsonReader(json).readInts()).isEqualTo(values);
     }
@@ -36,17 +32,7 @@ class JsonReaderTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "",
-                "plain",
-                "a\"b",
-                "back\\slash",
-                "line\nbreak\ttab\r",
-                "\u0001",
-                "zażółć",
-                "😀",
-                "\ud83d"
-            })
+            strings = {"", "plain", "a\"b", "back\\slash", "line\nbreak\ttab\r", "\u0001", "zażółć", "😀", "\ud83d"})
     void stringsSurviveTheWay(String value) {
         var json = new StringBuilder();
         JsonWriter.string(json, value);
@@ -62,12 +48,10 @@ class JsonReaderTest {
 
     @Test
     void doublesThatAreNoNumbersAreWrittenAsStrings() {
-        for (double value :
-                new double[] {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY}) {
+        for (double value : new double[] {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY}) {
             var json = new StringBuilder();
             JsonWriter.real(json, value);
-            assertThat(new JsonReader(json.toString()).readDouble())
-                    .isEqualTo(Double.valueOf(value));
+            assertThat(new JsonReader(json.toString()).readDouble()).isEqualTo(Double.valueOf(value));
         }
     }
 

@@ -20,24 +20,23 @@ class LinesTest {
     /// A pipe gives what is there, however little.
     private static Lines dripping(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return new Lines(
-                new InputStream() {
-                    private int at;
+        return new Lines(new InputStream() {
+            private int at;
 
-                    @Override
-                    public int read() {
-                        return at == bytes.length ? -1 : bytes[at++];
-                    }
+            @Override
+            public int read() {
+                return at == bytes.length ? -1 : bytes[at++];
+            }
 
-                    @Override
-                    public int read(byte[] into, int from, int length) {
-                        if (at == bytes.length) {
-                            return -1;
-                        }
-                        into[from] = bytes[at++];
-                        return 1;
-                    }
-                });
+            @Override
+            public int read(byte[] into, int from, int length) {
+                if (at == bytes.length) {
+                    return -1;
+                }
+                into[from] = bytes[at++];
+                return 1;
+            }
+        });
     }
 
     @Test
@@ -66,22 +65,18 @@ class LinesTest {
     @Test
     void signaturesOfBothKindsAreRead() throws IOException {
         assertThat(of("function\nnums[:return]\nsqueeze(nums: int[]) -> int\n").requireSignature())
-                .isEqualTo(
-                        new Signature.Function(
-                                Signature.Method.parse("squeeze(nums: int[]) -> int"),
-                                new Signature.Answer.Prefix("nums")));
-        assertThat(
-                        of("class\nLRUCache\ncapacity: int\n1\nget(key: int) -> int\n")
-                                .requireSignature())
+                .isEqualTo(new Signature.Function(
+                        Signature.Method.parse("squeeze(nums: int[]) -> int"), new Signature.Answer.Prefix("nums")));
+        assertThat(of("class\nLRUCache\ncapacity: int\n1\nget(key: int) -> int\n")
+                        .requireSignature())
                 .isInstanceOf(Signature.ClassOf.class);
     }
 
     @Test
     void namesUnderWhichSomethingIsKnownComeInFrontOfABar() throws IOException {
         var signature =
-                (Signature.ClassOf)
-                        of("class\nNumArray|RangeSums\nvalues: int[]\n1\nsumRange|sum(a: int) -> int\n")
-                                .requireSignature();
+                (Signature.ClassOf) of("class\nNumArray|RangeSums\nvalues: int[]\n1\nsumRange|sum(a: int) -> int\n")
+                        .requireSignature();
 
         assertThat(signature.name()).isEqualTo("RangeSums");
         assertThat(signature.knownAs()).contains("NumArray");

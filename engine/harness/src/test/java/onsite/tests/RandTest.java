@@ -38,17 +38,15 @@ class RandTest {
         Rand random = Rand.seeded(7);
         int[] values = random.ints(10_000, -2, 2);
 
-        assertThat(Arrays.stream(values).distinct().sorted().toArray())
-                .containsExactly(-2, -1, 0, 1, 2);
+        assertThat(Arrays.stream(values).distinct().sorted().toArray()).containsExactly(-2, -1, 0, 1, 2);
     }
 
     @Test
     void distinctNumbersAreDistinctWhetherTheRangeIsTightOrWide() {
         for (int range : new int[] {99, 1_000_000}) {
-            assertThat(
-                            Arrays.stream(Rand.seeded(range).distinctInts(100, 0, range))
-                                    .distinct()
-                                    .count())
+            assertThat(Arrays.stream(Rand.seeded(range).distinctInts(100, 0, range))
+                            .distinct()
+                            .count())
                     .isEqualTo(100);
         }
     }
@@ -118,11 +116,10 @@ class RandTest {
         int[][] edges = Rand.seeded(4).edges(8, 100);
 
         assertThat(edges).hasNumberOfRows(28);
-        assertThat(
-                        Arrays.stream(edges)
-                                .map(e -> Math.min(e[0], e[1]) * 8 + Math.max(e[0], e[1]))
-                                .distinct()
-                                .count())
+        assertThat(Arrays.stream(edges)
+                        .map(e -> Math.min(e[0], e[1]) * 8 + Math.max(e[0], e[1]))
+                        .distinct()
+                        .count())
                 .isEqualTo(28);
         assertThat(Arrays.stream(edges)).allMatch(e -> e[0] != e[1]);
     }

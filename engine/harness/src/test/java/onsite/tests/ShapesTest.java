@@ -16,17 +16,14 @@ class ShapesTest {
         assertThat(Shapes.star(4)).isDeepEqualTo(new int[][] {{0, 1}, {0, 2}, {0, 3}});
         assertThat(Shapes.complete(3)).isDeepEqualTo(new int[][] {{0, 1}, {0, 2}, {1, 2}});
         assertThat(Shapes.grid(2, 2)).isDeepEqualTo(new int[][] {{0, 1}, {0, 2}, {1, 3}, {2, 3}});
-        assertThat(Shapes.caterpillar(5))
-                .isDeepEqualTo(new int[][] {{0, 1}, {0, 2}, {2, 3}, {2, 4}});
+        assertThat(Shapes.caterpillar(5)).isDeepEqualTo(new int[][] {{0, 1}, {0, 2}, {2, 3}, {2, 4}});
     }
 
     @Test
     void chainsOfATreeBendAsTheyAreNamed() {
         assertThat(Shapes.leftChain(3, i -> i).levels()).isEqualTo(Arrays.asList(0, 1, null, 2));
-        assertThat(Shapes.rightChain(3, i -> i).levels())
-                .isEqualTo(Arrays.asList(0, null, 1, null, 2));
-        assertThat(Shapes.zigzag(4, i -> i).levels())
-                .isEqualTo(Arrays.asList(0, 1, null, null, 2, 3));
+        assertThat(Shapes.rightChain(3, i -> i).levels()).isEqualTo(Arrays.asList(0, null, 1, null, 2));
+        assertThat(Shapes.zigzag(4, i -> i).levels()).isEqualTo(Arrays.asList(0, 1, null, null, 2, 3));
         assertThat(Shapes.filledTree(3, i -> 2 * i).levels()).isEqualTo(List.of(0, 2, 4));
     }
 
@@ -39,11 +36,10 @@ class ShapesTest {
 
     @Test
     void numbersShareOneBucketInJava() {
-        int[] buckets =
-                Arrays.stream(Shapes.collidingInts(1 << 15))
-                        .map(key -> (key ^ key >>> 16) & 0xFFFF)
-                        .distinct()
-                        .toArray();
+        int[] buckets = Arrays.stream(Shapes.collidingInts(1 << 15))
+                .map(key -> (key ^ key >>> 16) & 0xFFFF)
+                .distinct()
+                .toArray();
         assertThat(buckets).containsExactly(0);
         assertThat(Shapes.collidingInts(1 << 15)).doesNotHaveDuplicates();
     }
@@ -55,7 +51,8 @@ class ShapesTest {
         long atRandom = comparisons(Rand.seeded(5).permutation(n));
         long atWorst = comparisons(Shapes.medianOfThreeKiller(n));
 
-        assertThat(Arrays.stream(Shapes.medianOfThreeKiller(n)).distinct().count()).isEqualTo(n);
+        assertThat(Arrays.stream(Shapes.medianOfThreeKiller(n)).distinct().count())
+                .isEqualTo(n);
         assertThat(atWorst).isGreaterThan(10 * atRandom);
     }
 

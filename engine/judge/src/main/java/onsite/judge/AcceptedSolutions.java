@@ -39,17 +39,15 @@ public final class AcceptedSolutions {
     private final Map<Language, LanguageSupport> languages;
     private final Runner runner;
     private final AnswerChecker checker;
-    private final Map<String, Program> references =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Program> eldest) {
-                    return size() > REFERENCES_MAX;
-                }
-            };
+    private final Map<String, Program> references = new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Program> eldest) {
+            return size() > REFERENCES_MAX;
+        }
+    };
     private @Nullable TestSets tests;
 
-    AcceptedSolutions(
-            Map<Language, LanguageSupport> languages, Runner runner, AnswerChecker checker) {
+    AcceptedSolutions(Map<Language, LanguageSupport> languages, Runner runner, AnswerChecker checker) {
         this.languages = languages;
         this.runner = runner;
         this.checker = checker;
@@ -101,19 +99,16 @@ public final class AcceptedSolutions {
         }
         Path file = referenceFile(problem);
         if (!Files.isRegularFile(file)) {
-            throw new PackageFault(
-                    problem.directory().relativize(file) + " is missing: it answers the tests");
+            throw new PackageFault(problem.directory().relativize(file) + " is missing: it answers the tests");
         }
-        Submission submission =
-                read(problem, new PackagedSubmission(file, Language.JAVA, Verdict.ACCEPTED));
+        Submission submission = read(problem, new PackagedSubmission(file, Language.JAVA, Verdict.ACCEPTED));
         LanguageSupport support = languages.get(Language.JAVA);
         if (support == null) {
             throw new IOException("Java is not supported");
         }
         return switch (support.compile(submission, problem.signature())) {
             case Compilation.Rejected<?> rejected ->
-                    throw new PackageFault(
-                            file.getFileName() + " does not compile: " + rejected.messages());
+                throw new PackageFault(file.getFileName() + " does not compile: " + rejected.messages());
             case Compilation.Done(Program program) -> {
                 synchronized (references) {
                     references.put(key, program);
@@ -137,37 +132,29 @@ public final class AcceptedSolutions {
     }
 
     /// The caller closes it.
-    public Program bruteForce(Problem problem)
-            throws IOException, InterruptedException, PackageFault {
+    public Program bruteForce(Problem problem) throws IOException, InterruptedException, PackageFault {
         Path file = bruteForceFile(problem);
         if (!Files.isRegularFile(file)) {
-            throw new PackageFault(
-                    problem.directory().relativize(file) + " is missing: it answers the tests");
+            throw new PackageFault(problem.directory().relativize(file) + " is missing: it answers the tests");
         }
         return compiled(problem, new PackagedSubmission(file, Language.JAVA, Verdict.ACCEPTED));
     }
 
-    private static List<String> answers(Path file, List<String> inputs, RunLog log)
-            throws PackageFault {
+    private static List<String> answers(Path file, List<String> inputs, RunLog log) throws PackageFault {
         var answers = new ArrayList<String>();
         for (RunLog.Outcome outcome : log.outcomes()) {
             if (!(outcome instanceof RunLog.Answered answered)) {
                 throw new PackageFault(
-                        file.getFileName()
-                                + " fails on "
-                                + shortened(inputs.get(answers.size()))
-                                + ": "
-                                + outcome);
+                        file.getFileName() + " fails on " + shortened(inputs.get(answers.size())) + ": " + outcome);
             }
             answers.add(answered.json());
         }
         if (answers.size() < inputs.size()) {
-            throw new PackageFault(
-                    file.getFileName()
-                            + " does not finish ("
-                            + log.ending()
-                            + ") on "
-                            + shortened(inputs.get(answers.size())));
+            throw new PackageFault(file.getFileName()
+                    + " does not finish ("
+                    + log.ending()
+                    + ") on "
+                    + shortened(inputs.get(answers.size())));
         }
         return answers;
     }
@@ -184,8 +171,7 @@ public final class AcceptedSolutions {
     }
 
     /// The reference in a language. The caller closes it.
-    Program compiled(Problem problem, Language language)
-            throws IOException, InterruptedException, PackageFault {
+    Program compiled(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
         for (PackagedSubmission packaged : PackagedSubmission.list(problem.directory())) {
             if (packaged.language() == language && isReference(packaged)) {
                 return compiled(problem, packaged);
@@ -203,10 +189,7 @@ public final class AcceptedSolutions {
         }
         return switch (support.compile(submission, problem.signature())) {
             case Compilation.Rejected<?> rejected ->
-                    throw new PackageFault(
-                            packaged.file().getFileName()
-                                    + " does not compile: "
-                                    + rejected.messages());
+                throw new PackageFault(packaged.file().getFileName() + " does not compile: " + rejected.messages());
             case Compilation.Done(Program program) -> program;
         };
     }
@@ -216,7 +199,8 @@ public final class AcceptedSolutions {
         Limits limits = problem.limits();
         RunLog log = runner.run(program, limits, limits.cpuMax(), inputs, (test, outcome) -> true);
         if (log.unloadable().isPresent()) {
-            throw new PackageFault(file.getFileName() + ": " + log.unloadable().get().message());
+            throw new PackageFault(
+                    file.getFileName() + ": " + log.unloadable().get().message());
         }
         return log;
     }
@@ -233,13 +217,16 @@ public final class AcceptedSolutions {
         if (tests == null) {
             throw new IllegalStateException("the accepted solutions were given no tests");
         }
-        List<String> inputs = tests.of(problem, language).stream().map(TestCase::input).toList();
+        List<String> inputs =
+                tests.of(problem, language).stream().map(TestCase::input).toList();
         for (PackagedSubmission packaged : PackagedSubmission.list(problem.directory())) {
             if (packaged.language() == language && isReference(packaged)) {
                 RunLog log = run(problem, packaged, inputs);
                 // A run that was cut short may have missed the slowest test.
                 return log.ending() == RunLog.Ending.COMPLETE
-                        ? log.outcomes().stream().mapToLong(RunLog.Outcome::cpuMicros).max()
+                        ? log.outcomes().stream()
+                                .mapToLong(RunLog.Outcome::cpuMicros)
+                                .max()
                         : OptionalLong.empty();
             }
         }
@@ -253,16 +240,14 @@ public final class AcceptedSolutions {
                 answer(problem, problem.examples().stream().map(Example::input).toList());
         for (int i = 0; i < answers.size(); i++) {
             Example example = problem.examples().get(i);
-            Optional<String> mismatch =
-                    checker.mismatch(problem, example.input(), answers.get(i), example.answer());
+            Optional<String> mismatch = checker.mismatch(problem, example.input(), answers.get(i), example.answer());
             if (mismatch.isPresent()) {
-                return Optional.of(
-                        "example "
-                                + (i + 1)
-                                + " says "
-                                + example.answer()
-                                + ", the reference answers "
-                                + answers.get(i));
+                return Optional.of("example "
+                        + (i + 1)
+                        + " says "
+                        + example.answer()
+                        + ", the reference answers "
+                        + answers.get(i));
             }
         }
         return Optional.empty();

@@ -31,8 +31,7 @@ final class Bans {
         this.memory = memory;
     }
 
-    void enforce(Explanations.Judged judged)
-            throws IOException, InterruptedException, PackageFault {
+    void enforce(Explanations.Judged judged) throws IOException, InterruptedException, PackageFault {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED
                 || judged.problem().limits().bans().isEmpty()) {
             return;
@@ -47,9 +46,7 @@ final class Bans {
             if (breach.isPresent()) {
                 judged.conclusion()
                         .overrule(
-                                ban == Ban.EXTRA_MEMORY
-                                        ? Verdict.MEMORY_LIMIT_EXCEEDED
-                                        : Verdict.WRONG_ANSWER,
+                                ban == Ban.EXTRA_MEMORY ? Verdict.MEMORY_LIMIT_EXCEEDED : Verdict.WRONG_ANSWER,
                                 Failure.of(
                                         "the answers are right, but " + breach.get(),
                                         Optional.of(use.get().line())));
@@ -59,19 +56,18 @@ final class Bans {
     }
 
     /// The first of the follow-up bans that accepted code breaks.
-    Optional<FollowUp> followUp(Explanations.Judged judged)
-            throws IOException, InterruptedException, PackageFault {
+    Optional<FollowUp> followUp(Explanations.Judged judged) throws IOException, InterruptedException, PackageFault {
         for (Ban ban : new TreeSet<>(judged.problem().limits().followUpBans())) {
             Optional<BannedCode.Use> use =
                     new BannedCode(judged.submission(), judged.problem().signature()).find(ban);
             if (use.isPresent() && (ban != Ban.EXTRA_MEMORY || excess(judged).isPresent())) {
-                String does =
-                        switch (ban) {
-                            case CHANGING_INPUT -> "modifies the input";
-                            case EXTRA_MEMORY -> "allocates memory that grows with the input";
-                            default -> "uses " + use.get().code();
-                        };
-                Failure line = Failure.of("your code " + does, Optional.of(use.get().line()));
+                String does = switch (ban) {
+                    case CHANGING_INPUT -> "modifies the input";
+                    case EXTRA_MEMORY -> "allocates memory that grows with the input";
+                    default -> "uses " + use.get().code();
+                };
+                Failure line =
+                        Failure.of("your code " + does, Optional.of(use.get().line()));
                 return Optional.of(new FollowUp(question(ban), false, Optional.of(line)));
             }
         }
@@ -100,24 +96,19 @@ final class Bans {
             case LIBRARY_SORT -> Optional.of(uses + "doesn't allow the library's sort");
             case LIBRARY_BIT_COUNT -> Optional.of(uses + "asks you to count the bits yourself");
             case LIBRARY_SQUARE_ROOT -> Optional.of(uses + "asks you to find the root yourself");
-            case LIBRARY_POWER, POWER_FUNCTION ->
-                    Optional.of(uses + "asks you to compute the power yourself");
+            case LIBRARY_POWER, POWER_FUNCTION -> Optional.of(uses + "asks you to compute the power yourself");
             case CHANGING_INPUT ->
-                    Optional.of(
-                            "line "
-                                    + use.line()
-                                    + " modifies the input, and the problem doesn't allow that");
+                Optional.of("line " + use.line() + " modifies the input, and the problem doesn't allow that");
             case EXTRA_MEMORY ->
-                    excess(judged)
-                            .map(excess ->
-                                    String.format(
-                                            Locale.ROOT,
-                                            "the code allocates %,d KiB of extra memory for n=%,d,"
-                                                    + " and the problem allows only O(1). Start at"
-                                                    + " line %d",
-                                            excess.bytes() >> 10,
-                                            excess.size(),
-                                            use.line()));
+                excess(judged)
+                        .map(excess -> String.format(
+                                Locale.ROOT,
+                                "the code allocates %,d KiB of extra memory for n=%,d,"
+                                        + " and the problem allows only O(1). Start at"
+                                        + " line %d",
+                                excess.bytes() >> 10,
+                                excess.size(),
+                                use.line()));
         };
     }
 

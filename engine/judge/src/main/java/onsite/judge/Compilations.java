@@ -23,8 +23,7 @@ final class Compilations implements AutoCloseable {
     private final Map<String, Shared> latest = new LinkedHashMap<>(16, 0.75f, true);
 
     /// The program of this submission, which may not be compiled yet. The caller closes it.
-    Shared of(String owner, LanguageSupport language, Problem problem, Submission submission)
-            throws IOException {
+    Shared of(String owner, LanguageSupport language, Problem problem, Submission submission) throws IOException {
         Shared wanted = unshared(language, problem, submission);
         var dropped = new ArrayList<Shared>();
         synchronized (latest) {
@@ -47,11 +46,8 @@ final class Compilations implements AutoCloseable {
     }
 
     /// The same, but not kept.
-    static Shared unshared(LanguageSupport language, Problem problem, Submission submission)
-            throws IOException {
-        Submission adapted =
-                ForeignLetters.replaced(
-                        KnownSignatures.adapted(problem, submission), problem.signature());
+    static Shared unshared(LanguageSupport language, Problem problem, Submission submission) throws IOException {
+        Submission adapted = ForeignLetters.replaced(KnownSignatures.adapted(problem, submission), problem.signature());
         return new Shared(language, adapted, problem.signature());
     }
 
@@ -96,8 +92,7 @@ final class Compilations implements AutoCloseable {
             compiling.lockInterruptibly();
             try {
                 Compilation<Program> known = done;
-                Compilation<Program> result =
-                        known == null ? language.compile(submission, signature) : known;
+                Compilation<Program> result = known == null ? language.compile(submission, signature) : known;
                 if (result instanceof Compilation.Done<Program> compiled) {
                     done = compiled;
                 }

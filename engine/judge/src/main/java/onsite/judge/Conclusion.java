@@ -42,8 +42,7 @@ final class Conclusion {
     private int passed;
 
     /// What one test came to.
-    private record Finding(
-            Verdict verdict, Optional<String> actual, String message, Optional<Integer> line) {
+    private record Finding(Verdict verdict, Optional<String> actual, String message, Optional<Integer> line) {
         static Finding of(Verdict verdict, String message) {
             return new Finding(verdict, Optional.empty(), message, Optional.empty());
         }
@@ -56,8 +55,7 @@ final class Conclusion {
         this.cpuLimit = cpuLimit;
     }
 
-    void take(List<TestCase> cases, RunLog log)
-            throws IOException, InterruptedException, PackageFault {
+    void take(List<TestCase> cases, RunLog log) throws IOException, InterruptedException, PackageFault {
         if (log.unloadable().isPresent()) {
             unloadable(log.unloadable().get(), log);
             return;
@@ -74,11 +72,7 @@ final class Conclusion {
         int next = log.outcomes().size();
         if (log.ending() != RunLog.Ending.COMPLETE && log.ending() != RunLog.Ending.FAILED) {
             TestCase running = cases.get(Math.min(next, cases.size() - 1));
-            record(
-                    running,
-                    ended(log, next, running),
-                    log.cpuMicrosOfUnanswered(),
-                    log.printedDuring(next));
+            record(running, ended(log, next, running), log.cpuMicrosOfUnanswered(), log.printedDuring(next));
         }
     }
 
@@ -103,25 +97,22 @@ final class Conclusion {
         }
         verdict = Verdict.COMPILE_ERROR;
         failure = Optional.of(Failure.of(reason.message(), line));
-        diagnostics.add(
-                new CompilerMessage(
-                        reason.file(), reason.line(), reason.column(), true, reason.message()));
+        diagnostics.add(new CompilerMessage(reason.file(), reason.line(), reason.column(), true, reason.message()));
     }
 
     /// It ended before the first test was begun, so that no test is to blame.
     private void loading(Finding finding, RunLog log) {
         verdict = finding.verdict();
         failure = Optional.of(Failure.of(finding.message(), finding.line()));
-        results.add(
-                new CaseResult(
-                        "loading",
-                        verdict,
-                        0,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        log.printedDuring(LOADING),
-                        finding.message()));
+        results.add(new CaseResult(
+                "loading",
+                verdict,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                log.printedDuring(LOADING),
+                finding.message()));
     }
 
     private static Verdict memoryOr(String message, Verdict otherwise) {
@@ -132,49 +123,42 @@ final class Conclusion {
 
     private void record(TestCase test, Finding finding, long cpuMicros, String printed) {
         boolean first = finding.verdict() != Verdict.ACCEPTED && failure.isEmpty();
-        boolean shown =
-                test.kind() == TestCase.Kind.SAMPLE || test.kind() == TestCase.Kind.CUSTOM || first;
+        boolean shown = test.kind() == TestCase.Kind.SAMPLE || test.kind() == TestCase.Kind.CUSTOM || first;
         if (finding.verdict() == Verdict.ACCEPTED) {
             passed++;
         }
         if (first) {
             verdict = finding.verdict();
-            failure =
-                    Optional.of(
-                            new Failure(
-                                    test.name(),
-                                    Optional.of(shortened(test.input())),
-                                    Optional.of(shortened(test.expected())),
-                                    finding.actual().map(Conclusion::shortened),
-                                    Optional.empty(),
-                                    finding.message(),
-                                    finding.line()));
+            failure = Optional.of(new Failure(
+                    test.name(),
+                    Optional.of(shortened(test.input())),
+                    Optional.of(shortened(test.expected())),
+                    finding.actual().map(Conclusion::shortened),
+                    Optional.empty(),
+                    finding.message(),
+                    finding.line()));
         }
         if (finding.verdict() != Verdict.ACCEPTED && finding.verdict() == verdict) {
             failed.add(test);
         }
-        results.add(
-                new CaseResult(
-                        test.name(),
-                        finding.verdict(),
-                        cpuMicros,
-                        shown ? Optional.of(shortened(test.input())) : Optional.empty(),
-                        shown ? Optional.of(shortened(test.expected())) : Optional.empty(),
-                        shown ? finding.actual().map(Conclusion::shortened) : Optional.empty(),
-                        printed,
-                        finding.message()));
+        results.add(new CaseResult(
+                test.name(),
+                finding.verdict(),
+                cpuMicros,
+                shown ? Optional.of(shortened(test.input())) : Optional.empty(),
+                shown ? Optional.of(shortened(test.expected())) : Optional.empty(),
+                shown ? finding.actual().map(Conclusion::shortened) : Optional.empty(),
+                printed,
+                finding.message()));
     }
 
     private static String shortened(String text) {
-        return text.length() <= SHOWN_CHARACTERS_MAX
-                ? text
-                : text.substring(0, SHOWN_CHARACTERS_MAX) + "…";
+        return text.length() <= SHOWN_CHARACTERS_MAX ? text : text.substring(0, SHOWN_CHARACTERS_MAX) + "…";
     }
 
     private Finding finding(TestCase test, RunLog.Outcome outcome)
             throws IOException, InterruptedException, PackageFault {
-        if (outcome
-                instanceof RunLog.Threw threw) { // however long it took: it was not ended for it
+        if (outcome instanceof RunLog.Threw threw) { // however long it took: it was not ended for it
             return thrown(threw);
         }
         if (outcome.cpuMicros() > cpuLimit.toNanos() / 1_000) {
@@ -182,16 +166,14 @@ final class Conclusion {
         }
         return switch (outcome) {
             case RunLog.Answered(String json, long cpuMicros) -> {
-                Optional<String> mismatch =
-                        checker.mismatch(problem, test.input(), test.expected(), json);
+                Optional<String> mismatch = checker.mismatch(problem, test.input(), test.expected(), json);
                 yield new Finding(
                         mismatch.isEmpty() ? Verdict.ACCEPTED : Verdict.WRONG_ANSWER,
                         Optional.of(json),
                         mismatch.orElse(""),
                         Optional.empty());
             }
-            case RunLog.Misshapen(String message, long cpuMicros) ->
-                    Finding.of(Verdict.WRONG_ANSWER, message);
+            case RunLog.Misshapen(String message, long cpuMicros) -> Finding.of(Verdict.WRONG_ANSWER, message);
             case RunLog.Threw threw -> thrown(threw);
         };
     }
@@ -199,8 +181,7 @@ final class Conclusion {
     private String exceeded(long cpuMicros) {
         String used = seconds(cpuMicros);
         String limit = seconds(cpuLimit.toNanos() / 1_000);
-        return "%s%s of CPU time; the limit is %s"
-                .formatted(used.equals(limit) ? "just over " : "", used, limit);
+        return "%s%s of CPU time; the limit is %s".formatted(used.equals(limit) ? "just over " : "", used, limit);
     }
 
     private static String seconds(long micros) {
@@ -209,9 +190,7 @@ final class Conclusion {
 
     private Finding thrown(RunLog.Threw threw) {
         return new Finding(
-                ThrownWords.isAboutMemory(threw)
-                        ? Verdict.MEMORY_LIMIT_EXCEEDED
-                        : Verdict.RUN_TIME_ERROR,
+                ThrownWords.isAboutMemory(threw) ? Verdict.MEMORY_LIMIT_EXCEEDED : Verdict.RUN_TIME_ERROR,
                 Optional.empty(),
                 ThrownWords.sentence(threw, problem.limits()),
                 Optional.of(threw.line()).filter(line -> line > 0));
@@ -231,31 +210,27 @@ final class Conclusion {
 
     private Finding ended(RunLog log, int test, TestCase running) {
         return switch (log.ending()) {
-            case COMPLETE, FAILED ->
-                    throw new IllegalStateException("no test was ended by " + log.ending());
+            case COMPLETE, FAILED -> throw new IllegalStateException("no test was ended by " + log.ending());
             case CPU ->
-                    Finding.of(
-                            Verdict.TIME_LIMIT_EXCEEDED,
-                            exceeded(log.cpuMicrosOfUnanswered())
-                                    + (running.input().length() <= SMALL_INPUT_CHARACTERS
-                                            ? "; the input is small, so the code either never ends or tries far too many options"
-                                            : "; Onsite stopped it there"));
+                Finding.of(
+                        Verdict.TIME_LIMIT_EXCEEDED,
+                        exceeded(log.cpuMicrosOfUnanswered())
+                                + (running.input().length() <= SMALL_INPUT_CHARACTERS
+                                        ? "; the input is small, so the code either never ends or tries far too many options"
+                                        : "; Onsite stopped it there"));
             case WALL -> Finding.of(Verdict.TIME_LIMIT_EXCEEDED, unfinished(log));
             case OUTPUT ->
-                    Finding.of(
-                            Verdict.OUTPUT_LIMIT_EXCEEDED,
-                            "it printed more than "
-                                    + (problem.limits().outputBytes() >> 10)
-                                    + " KiB: remove debug prints, or look for a loop that never ends");
+                Finding.of(
+                        Verdict.OUTPUT_LIMIT_EXCEEDED,
+                        "it printed more than "
+                                + (problem.limits().outputBytes() >> 10)
+                                + " KiB: remove debug prints, or look for a loop that never ends");
             case ANSWERS ->
-                    Finding.of(
-                            Verdict.OUTPUT_LIMIT_EXCEEDED,
-                            "its answers are longer than the judge reads: one of them has no end, or"
-                                    + " holds far more than is asked for");
-            case MEMORY ->
-                    Finding.of(
-                            Verdict.MEMORY_LIMIT_EXCEEDED,
-                            ThrownWords.outOfMemory(problem.limits()));
+                Finding.of(
+                        Verdict.OUTPUT_LIMIT_EXCEEDED,
+                        "its answers are longer than the judge reads: one of them has no end, or"
+                                + " holds far more than is asked for");
+            case MEMORY -> Finding.of(Verdict.MEMORY_LIMIT_EXCEEDED, ThrownWords.outOfMemory(problem.limits()));
             case DIED -> died(log, test);
         };
     }
@@ -263,25 +238,17 @@ final class Conclusion {
     private Finding died(RunLog log, int test) {
         String printed = log.printedDuring(test);
         if (log.exit().outOfMemory() || printed.contains("fatal error: runtime: out of memory")) {
-            return Finding.of(
-                    Verdict.MEMORY_LIMIT_EXCEEDED, ThrownWords.outOfMemory(problem.limits()));
+            return Finding.of(Verdict.MEMORY_LIMIT_EXCEEDED, ThrownWords.outOfMemory(problem.limits()));
         }
         boolean go = language == Language.GO;
-        String message =
-                (go ? GoCrash.reason(printed) : Optional.<String>empty())
-                        .orElseGet(() ->
-                                log.exit().signalled()
-                                        ? "the process was ended by signal " + log.exit().signal()
-                                        : "the process ended itself with status "
-                                                + log.exit().status()
-                                                + (test == LOADING
-                                                        ? " while it was loaded"
-                                                        : " before the test was answered"));
+        String message = (go ? GoCrash.reason(printed) : Optional.<String>empty())
+                .orElseGet(() -> log.exit().signalled()
+                        ? "the process was ended by signal " + log.exit().signal()
+                        : "the process ended itself with status "
+                                + log.exit().status()
+                                + (test == LOADING ? " while it was loaded" : " before the test was answered"));
         return new Finding(
-                Verdict.RUN_TIME_ERROR,
-                Optional.empty(),
-                message,
-                go ? GoCrash.line(printed) : Optional.empty());
+                Verdict.RUN_TIME_ERROR, Optional.empty(), message, go ? GoCrash.line(printed) : Optional.empty());
     }
 
     /// Adds the tests of another run, which all passed.
@@ -302,9 +269,7 @@ final class Conclusion {
         passed--;
         record(
                 test,
-                Finding.of(
-                        Verdict.TIME_LIMIT_EXCEEDED,
-                        seconds(before.cpuMicros()) + " of CPU time; " + why),
+                Finding.of(Verdict.TIME_LIMIT_EXCEEDED, seconds(before.cpuMicros()) + " of CPU time; " + why),
                 before.cpuMicros(),
                 before.printed());
         results.add(index, results.removeLast());
@@ -313,16 +278,14 @@ final class Conclusion {
 
     /// Adds a sentence to what is said of the failure.
     void addHint(String hint) {
-        failure =
-                failure.map(f ->
-                        new Failure(
-                                f.test(),
-                                f.input(),
-                                f.expected(),
-                                f.actual(),
-                                f.smallest(),
-                                f.message().isEmpty() ? hint : f.message() + "; " + hint,
-                                f.line()));
+        failure = failure.map(f -> new Failure(
+                f.test(),
+                f.input(),
+                f.expected(),
+                f.actual(),
+                f.smallest(),
+                f.message().isEmpty() ? hint : f.message() + "; " + hint,
+                f.line()));
     }
 
     /// Shows a smaller input beside the failing one, unless it is too long to be read.
@@ -330,23 +293,20 @@ final class Conclusion {
         if (smallest.input().length() > SHOWN_CHARACTERS_MAX) {
             return;
         }
-        failure =
-                failure.map(f ->
-                        new Failure(
-                                f.test(),
-                                f.input(),
-                                f.expected(),
-                                f.actual(),
-                                Optional.of(
-                                        new Counterexample(
-                                                smallest.input(),
-                                                shortened(smallest.expected()),
-                                                shortened(smallest.actual()),
-                                                smallest.size(),
-                                                smallest.message(),
-                                                smallest.line())),
-                                f.message(),
-                                f.line()));
+        failure = failure.map(f -> new Failure(
+                f.test(),
+                f.input(),
+                f.expected(),
+                f.actual(),
+                Optional.of(new Counterexample(
+                        smallest.input(),
+                        shortened(smallest.expected()),
+                        shortened(smallest.actual()),
+                        smallest.size(),
+                        smallest.message(),
+                        smallest.line())),
+                f.message(),
+                f.line()));
     }
 
     Verdict verdict() {

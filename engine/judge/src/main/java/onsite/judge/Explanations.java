@@ -77,15 +77,9 @@ final class Explanations {
         /// Both runs as one. Both were accepted.
         Judged followedBy(Judged next) {
             conclusion.add(next.conclusion);
-            List<TestCase> all = Stream.concat(cases.stream(), next.cases.stream()).toList();
-            return new Judged(
-                    problem,
-                    submission,
-                    program,
-                    all,
-                    log.followedBy(next.log),
-                    conclusion,
-                    repetition);
+            List<TestCase> all =
+                    Stream.concat(cases.stream(), next.cases.stream()).toList();
+            return new Judged(problem, submission, program, all, log.followedBy(next.log), conclusion, repetition);
         }
     }
 
@@ -93,8 +87,7 @@ final class Explanations {
     /// measured.
     ///
     /// @param slow the test that took too long
-    Optional<MeasuredComplexity> growthOfSlow(Judged judged, TestCase slow)
-            throws InterruptedException {
+    Optional<MeasuredComplexity> growthOfSlow(Judged judged, TestCase slow) throws InterruptedException {
         try {
             return slowMeter.measure(
                     judged.problem(),
@@ -123,18 +116,9 @@ final class Explanations {
     private static Optional<MeasuredComplexity> unmeasurable(Judged judged) {
         return judged.submission()
                 .statedTime()
-                .map(stated ->
-                        new MeasuredComplexity(
-                                        judged.problem().complexity().time(),
-                                        Optional.empty(),
-                                        0,
-                                        List.of())
-                                .withStatement(
-                                        Optional.of(
-                                                new Statement(
-                                                        stated,
-                                                        Statement.Outcome.NOT_CLEAR,
-                                                        List.of()))));
+                .map(stated -> new MeasuredComplexity(
+                                judged.problem().complexity().time(), Optional.empty(), 0, List.of())
+                        .withStatement(Optional.of(new Statement(stated, Statement.Outcome.NOT_CLEAR, List.of()))));
     }
 
     /// The same, after a look at the code: it tells apart what times can't.
@@ -142,30 +126,23 @@ final class Explanations {
         return LogFactor.settled(
                 complexity,
                 judged.submission(),
-                place ->
-                        judged.cases().stream()
-                                .filter(test -> test.kind() == TestCase.Kind.SCALE)
-                                .min(Comparator.comparingInt(test -> test.input().length()))
-                                .filter(test ->
-                                        LogFactor.length(test.input(), place)
-                                                >= test.size() / PART_THAT_GROWS)
-                                .isPresent());
+                place -> judged.cases().stream()
+                        .filter(test -> test.kind() == TestCase.Kind.SCALE)
+                        .min(Comparator.comparingInt(test -> test.input().length()))
+                        .filter(test -> LogFactor.length(test.input(), place) >= test.size() / PART_THAT_GROWS)
+                        .isPresent());
     }
 
     /// Whether [#explain] would run anything. A stated or scored complexity is checked even if
     /// others wait.
-    boolean hasMoreToSay(
-            Conclusion conclusion, Optional<MeasuredComplexity> glance, Progress progress) {
+    boolean hasMoreToSay(Conclusion conclusion, Optional<MeasuredComplexity> glance, Progress progress) {
         if (conclusion.verdict() == Verdict.ACCEPTED) {
             return glance.isPresent()
                     && !glance.get().points().isEmpty()
-                    && (glance.get().statement().isPresent()
-                            || !othersWait.getAsBoolean()
-                            || progress.isScored());
+                    && (glance.get().statement().isPresent() || !othersWait.getAsBoolean() || progress.isScored());
         }
         return !conclusion.failed().isEmpty()
-                && (kindOf(conclusion.verdict()).isPresent()
-                        || conclusion.verdict() == Verdict.TIME_LIMIT_EXCEEDED);
+                && (kindOf(conclusion.verdict()).isPresent() || conclusion.verdict() == Verdict.TIME_LIMIT_EXCEEDED);
     }
 
     private static Optional<Counterexamples.Kind> kindOf(Verdict verdict) {
@@ -178,8 +155,7 @@ final class Explanations {
 
     /// @param glance what has been measured of the complexity so far, if anything
     /// @return the complexity as far as it is known afterwards
-    Optional<MeasuredComplexity> explain(
-            Judged judged, Optional<MeasuredComplexity> glance, Progress progress)
+    Optional<MeasuredComplexity> explain(Judged judged, Optional<MeasuredComplexity> glance, Progress progress)
             throws InterruptedException {
         Optional<MeasuredComplexity> known = glance;
         Conclusion conclusion = judged.conclusion();
@@ -193,17 +169,12 @@ final class Explanations {
                 known = unmeasurable(judged); // it waits, which no size explains
             } else {
                 TestCase failed = conclusion.failed().getFirst();
-                Optional<MeasuredComplexity> slow =
-                        glance.isPresent() ? glance : growthOfSlow(judged, failed);
+                Optional<MeasuredComplexity> slow = glance.isPresent() ? glance : growthOfSlow(judged, failed);
                 slow.filter(each -> failed.isSized() || isSlower(each))
                         .ifPresent(each -> conclusion.addHint(said(each, failed)));
                 known = slow.isPresent() ? weighed(judged, slow, progress) : unmeasurable(judged);
             }
-        } catch (IOException
-                | PackageFault
-                | RuntimeException
-                | OutOfMemoryError
-                | StackOverflowError e) {
+        } catch (IOException | PackageFault | RuntimeException | OutOfMemoryError | StackOverflowError e) {
             LOG.warn("a verdict on {} could not be explained", judged.problem().slug(), e);
         }
         return known;
@@ -239,38 +210,33 @@ final class Explanations {
         }
         return complexity
                 .filter(known -> known.measured().isPresent())
-                .filter(known ->
-                        known.statement()
-                                .filter(s -> s.outcome() == Statement.Outcome.NOT_CLEAR)
-                                .isEmpty())
+                .filter(known -> known.statement()
+                        .filter(s -> s.outcome() == Statement.Outcome.NOT_CLEAR)
+                        .isEmpty())
                 .isPresent();
     }
 
-    private Optional<MeasuredComplexity> measured(Judged judged)
-            throws IOException, InterruptedException {
+    private Optional<MeasuredComplexity> measured(Judged judged) throws IOException, InterruptedException {
         return meter.measure(
-                judged.problem(),
-                judged.submission().statedTime(),
-                judged.program(),
-                judged.cases(),
-                judged.log());
+                judged.problem(), judged.submission().statedTime(), judged.program(), judged.cases(), judged.log());
     }
 
     /// With what the submission needs of memory, unless somebody waits.
-    private Optional<MeasuredComplexity> weighed(
-            Judged judged, Optional<MeasuredComplexity> known, Progress progress)
+    private Optional<MeasuredComplexity> weighed(Judged judged, Optional<MeasuredComplexity> known, Progress progress)
             throws InterruptedException {
         var program = new BackgroundProgram(judged.program(), progress);
         if (known.isEmpty() || othersWait.getAsBoolean() || program.isAbandoned()) {
             return known;
         }
         try {
-            Optional<MeasuredMemory> memory =
-                    memoryMeter.measure(judged.problem(), program, judged.cases());
+            Optional<MeasuredMemory> memory = memoryMeter.measure(judged.problem(), program, judged.cases());
             return program.isAbandoned() ? known : known.map(each -> each.withMemory(memory));
         } catch (IOException | PackageFault | RuntimeException e) {
             if (!program.isAbandoned()) {
-                LOG.warn("the memory of {} could not be measured", judged.problem().slug(), e);
+                LOG.warn(
+                        "the memory of {} could not be measured",
+                        judged.problem().slug(),
+                        e);
             }
             return known;
         }
@@ -306,13 +272,12 @@ final class Explanations {
         Growth expected = complexity.expected();
         return complexity
                 .measured()
-                .map(measured ->
-                        "its time grows about like "
-                                + measured.notation()
-                                + range
-                                + (measured == expected
-                                        ? ", as expected, but each step takes too long"
-                                        : ", but " + expected.notation() + " is expected"))
+                .map(measured -> "its time grows about like "
+                        + measured.notation()
+                        + range
+                        + (measured == expected
+                                ? ", as expected, but each step takes too long"
+                                : ", but " + expected.notation() + " is expected"))
                 .orElse(expected.notation() + " is expected");
     }
 }

@@ -62,11 +62,7 @@ final class FollowUps {
     /// @param passed the known tests, and the follow-up tests if the code passed all of them
     /// @param broken the run of the follow-up tests, if one failed
     /// @param growth on the follow-up tests, if that had to be measured
-    record Asked(
-            Judged passed,
-            Optional<Judged> broken,
-            Optional<MeasuredComplexity> growth,
-            Optional<FollowUp> ban) {
+    record Asked(Judged passed, Optional<Judged> broken, Optional<MeasuredComplexity> growth, Optional<FollowUp> ban) {
         static Asked nothing(Judged judged) {
             return new Asked(judged, Optional.empty(), Optional.empty(), Optional.empty());
         }
@@ -93,8 +89,8 @@ final class FollowUps {
                 run = run(known, smallFirst, measured);
             }
         }
-        Optional<MeasuredComplexity> growth =
-                new QuadraticTime(explanations).reject(run, known.problem().complexity().time());
+        Optional<MeasuredComplexity> growth = new QuadraticTime(explanations)
+                .reject(run, known.problem().complexity().time());
         if (run.conclusion().verdict() != Verdict.ACCEPTED) {
             return new Asked(known, Optional.of(run), growth, Optional.empty());
         }
@@ -106,28 +102,19 @@ final class FollowUps {
             throws IOException, InterruptedException, PackageFault {
         Problem problem = known.problem();
         var conclusion = new Conclusion(problem, known.submission().language(), checker, cpuLimit);
-        Runner.Listener listener =
-                (i, outcome) ->
-                        !conclusion.isFailure(tests.get(i), outcome)
-                                && !isHopeless(problem, tests, i, outcome, cpuLimit);
-        var run =
-                new QuickRuns.Run(
-                        problem,
-                        known.submission(),
-                        known.program(),
-                        known.repetition().limits(),
-                        cpuLimit.plus(GRACE),
-                        tests);
+        Runner.Listener listener = (i, outcome) ->
+                !conclusion.isFailure(tests.get(i), outcome) && !isHopeless(problem, tests, i, outcome, cpuLimit);
+        var run = new QuickRuns.Run(
+                problem, known.submission(), known.program(), known.repetition().limits(), cpuLimit.plus(GRACE), tests);
         Optional<RunLog> quick = quickRuns.withoutOptimizer(run, listener);
-        RunLog log =
-                quick.isPresent()
-                        ? quick.get()
-                        : runner.run(
-                                run.program(),
-                                run.limits(),
-                                run.killedAt(),
-                                tests.stream().map(TestCase::input).toList(),
-                                listener);
+        RunLog log = quick.isPresent()
+                ? quick.get()
+                : runner.run(
+                        run.program(),
+                        run.limits(),
+                        run.killedAt(),
+                        tests.stream().map(TestCase::input).toList(),
+                        listener);
         conclusion.take(tests, log);
         List<RunLog.Outcome> outcomes = log.outcomes();
         for (int i = 0; i < outcomes.size() && conclusion.verdict() == Verdict.ACCEPTED; i++) {
@@ -136,14 +123,7 @@ final class FollowUps {
                 conclusion.failed().add(tests.get(i)); // its growth is still to be explained
             }
         }
-        return new Judged(
-                problem,
-                known.submission(),
-                known.program(),
-                tests,
-                log,
-                conclusion,
-                known.repetition());
+        return new Judged(problem, known.submission(), known.program(), tests, log, conclusion, known.repetition());
     }
 
     /// Whether the largest test of the family would time out even if the time grew as it should
@@ -155,12 +135,11 @@ final class FollowUps {
         if (!test.isSized() || outcome.cpuMicros() < limitMicros / LIMIT_PART) {
             return false;
         }
-        int largest =
-                tests.stream()
-                        .filter(other -> other.family().equals(test.family()))
-                        .mapToInt(TestCase::size)
-                        .max()
-                        .orElseThrow();
+        int largest = tests.stream()
+                .filter(other -> other.family().equals(test.family()))
+                .mapToInt(TestCase::size)
+                .max()
+                .orElseThrow();
         return outcome.cpuMicros() * factor(problem, test.size(), largest) > MARGIN * limitMicros;
     }
 
@@ -178,10 +157,7 @@ final class FollowUps {
             Judged run = asked.broken().get();
             boolean slow = asked.slow().isPresent();
             TestCase test = failed(run);
-            String question =
-                    slow && hasUsual && !growsAsItShould(run, test)
-                            ? faster(problem)
-                            : test.followUp();
+            String question = slow && hasUsual && !growsAsItShould(run, test) ? faster(problem) : test.followUp();
             return Optional.of(new FollowUp(question, slow, run.conclusion().failure()));
         }
         if (asked.ban().isPresent()) {
@@ -209,11 +185,10 @@ final class FollowUps {
         if (last < 1 || !run.cases().get(last - 1).family().equals(slow.family())) {
             return false;
         }
-        double factor =
-                factor(
-                        run.problem(),
-                        run.cases().get(last - 1).size(),
-                        run.cases().get(last).size());
+        double factor = factor(
+                run.problem(),
+                run.cases().get(last - 1).size(),
+                run.cases().get(last).size());
         return outcomes.get(last).cpuMicros()
                 < SLOWDOWN_MAX * factor * outcomes.get(last - 1).cpuMicros();
     }

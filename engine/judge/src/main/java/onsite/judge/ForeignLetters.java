@@ -33,26 +33,22 @@ final class ForeignLetters {
         }
         var files = new TreeMap<>(submission.files());
         files.replaceAll((_, text) -> replaced(text, method.letters()));
-        return new Submission(
-                submission.exercise(), submission.language(), files, submission.statedTime());
+        return new Submission(submission.exercise(), submission.language(), files, submission.statedTime());
     }
 
     private static boolean names(String source, Collection<String> letters) {
         return letters.stream()
-                .anyMatch(letter ->
-                        source.contains("'" + letter + "'")
-                                || source.contains("\"" + letter + "\""));
+                .anyMatch(letter -> source.contains("'" + letter + "'") || source.contains("\"" + letter + "\""));
     }
 
     private static boolean compares(String source, Collection<String> letters) {
         String any = letters.stream().map(Pattern::quote).collect(Collectors.joining("|"));
         String quoted = "(?:'(?:" + any + ")'|\"(?:" + any + ")\")";
-        return Pattern.compile(
-                        "(?:[=!]=|\\bcase|\\bin|equals\\()[\\s({\\[]*"
-                                + quoted
-                                + "|"
-                                + quoted
-                                + "\\s*(?:[=!]=|\\.equals)")
+        return Pattern.compile("(?:[=!]=|\\bcase|\\bin|equals\\()[\\s({\\[]*"
+                        + quoted
+                        + "|"
+                        + quoted
+                        + "\\s*(?:[=!]=|\\.equals)")
                 .matcher(source)
                 .find();
     }
@@ -61,10 +57,7 @@ final class ForeignLetters {
         Map<String, String> swapped = new HashMap<>(letters);
         letters.forEach((ours, theirs) -> swapped.put(theirs, ours));
         return QUOTED.matcher(text)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(
-                                found.group(1)
-                                        + swapped.getOrDefault(found.group(2), found.group(2))
-                                        + found.group(1)));
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) + swapped.getOrDefault(found.group(2), found.group(2)) + found.group(1)));
     }
 }

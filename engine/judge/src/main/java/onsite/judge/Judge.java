@@ -66,9 +66,8 @@ public final class Judge implements AutoCloseable {
     /// By owner, the newest saved draft that hasn't been compiled yet.
     private final Map<String, Runnable> drafts = new ConcurrentHashMap<>();
 
-    private final ScheduledExecutorService background =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("judge-background").factory());
+    private final ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("judge-background").factory());
 
     /// @param workshop stays open when this is closed
     /// @throws IOException if the cache folder can't be used
@@ -89,51 +88,37 @@ public final class Judge implements AutoCloseable {
         String harness = workshop.jdk().harnessVersion();
         var tests = new TestSets(generated, harness, authors, reference::answer);
         reference.use(tests);
-        var limits =
-                new CpuLimits(
-                        generated,
-                        language -> version(workshop, language),
-                        reference::slowestMicros);
+        var limits = new CpuLimits(generated, language -> version(workshop, language), reference::slowestMicros);
         this.preparation = new Preparation(workshop, tests, authors, reference, limits, runner);
         var smaller = new SmallerInputs(authors, tests);
-        var explanations =
-                new Explanations(
-                        new Counterexamples(
-                                authors,
-                                checker,
-                                runner,
-                                reference::reference,
-                                SHRINKING,
-                                workshop::someoneWaits),
-                        new GrowthMeter(runner, MEASURING),
-                        new SlowGrowthMeter(smaller, runner, MEASURING_SLOW),
-                        new MemoryMeter(smaller, runner, WEIGHING),
-                        workshop::someoneWaits);
-        this.judging =
-                new Judging(
-                        languages,
-                        runner,
-                        checker,
-                        tests,
-                        limits,
-                        reference,
-                        explanations,
-                        new QuickRuns(runner, limits),
-                        compilations,
-                        sandbox);
-        this.packages =
-                new PackageCheck(this, tests, reference, limits, checker, workshop.java(), runner);
+        var explanations = new Explanations(
+                new Counterexamples(authors, checker, runner, reference::reference, SHRINKING, workshop::someoneWaits),
+                new GrowthMeter(runner, MEASURING),
+                new SlowGrowthMeter(smaller, runner, MEASURING_SLOW),
+                new MemoryMeter(smaller, runner, WEIGHING),
+                workshop::someoneWaits);
+        this.judging = new Judging(
+                languages,
+                runner,
+                checker,
+                tests,
+                limits,
+                reference,
+                explanations,
+                new QuickRuns(runner, limits),
+                compilations,
+                sandbox);
+        this.packages = new PackageCheck(this, tests, reference, limits, checker, workshop.java(), runner);
         long seconds = UNUSED_MAX.toSeconds() / 4;
-        var _ =
-                background.scheduleWithFixedDelay(
-                        this::closeUnused, seconds, seconds, TimeUnit.SECONDS);
+        var _ = background.scheduleWithFixedDelay(this::closeUnused, seconds, seconds, TimeUnit.SECONDS);
     }
 
     /// Changes with everything that makes a reference faster or slower.
     static String version(Workshop workshop, Language language) {
         return workshop.jdk().harnessVersion()
                 + "-"
-                + Integer.toHexString(workshop.toolchain(language).version().orElse("").hashCode());
+                + Integer.toHexString(
+                        workshop.toolchain(language).version().orElse("").hashCode());
     }
 
     private void closeUnused() {
@@ -157,8 +142,7 @@ public final class Judge implements AutoCloseable {
     public Future<?> prepare(Problem problem, Submission draft, String owner) {
         var _ = prepare(problem, draft.language());
         drafts.put(owner, () -> compile(problem, draft, owner));
-        return background.submit(
-                () -> Optional.ofNullable(drafts.remove(owner)).ifPresent(Runnable::run));
+        return background.submit(() -> Optional.ofNullable(drafts.remove(owner)).ifPresent(Runnable::run));
     }
 
     private void compile(Problem problem, Submission draft, String owner) {
@@ -178,10 +162,7 @@ public final class Judge implements AutoCloseable {
     /// @return Judge Error if our own machinery or the package fails
     public Judgement judge(Problem problem, Submission submission, Scope scope, Progress progress)
             throws InterruptedException {
-        return inTurn(
-                submission,
-                progress,
-                place -> judging.judge(place, problem, submission, scope, progress));
+        return inTurn(submission, progress, place -> judging.judge(place, problem, submission, scope, progress));
     }
 
     /// Waits its turn, then judges without a word of explanation: the first test that fails ends
@@ -190,33 +171,24 @@ public final class Judge implements AutoCloseable {
     /// @return Judge Error if our own machinery or the package fails
     public Judgement verdict(Problem problem, Submission submission) throws InterruptedException {
         return inTurn(
-                submission,
-                Progress.NONE,
-                place -> judging.verdict(place, problem, submission, Optional.empty()));
+                submission, Progress.NONE, place -> judging.verdict(place, problem, submission, Optional.empty()));
     }
 
     /// As [#verdict], with a limit of CPU time for each test that is not the problem's own.
-    public Judgement verdict(Problem problem, Submission submission, Duration cpuLimit)
-            throws InterruptedException {
+    public Judgement verdict(Problem problem, Submission submission, Duration cpuLimit) throws InterruptedException {
         return inTurn(
-                submission,
-                Progress.NONE,
-                place -> judging.verdict(place, problem, submission, Optional.of(cpuLimit)));
+                submission, Progress.NONE, place -> judging.verdict(place, problem, submission, Optional.of(cpuLimit)));
     }
 
     private interface Turn {
         Judgement take(Workplace place) throws IOException, InterruptedException, PackageFault;
     }
 
-    private Judgement inTurn(Submission submission, Progress progress, Turn turn)
-            throws InterruptedException {
+    private Judgement inTurn(Submission submission, Progress progress, Turn turn) throws InterruptedException {
         try (Workplace place = workshop.enter(progress)) {
             return turn.take(place);
         } catch (PackageFault e) {
-            return Judgement.error(
-                    submission,
-                    "the package of this problem is broken: " + e.getMessage(),
-                    sandbox);
+            return Judgement.error(submission, "the package of this problem is broken: " + e.getMessage(), sandbox);
         } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
             return Judgement.error(submission, MachineTrouble.explain(e, submission), sandbox);
         }
@@ -248,8 +220,7 @@ public final class Judge implements AutoCloseable {
     }
 
     /// Judges a package's accepted solutions, and nothing else.
-    public PackageReport checkSolutions(Problem problem, PackageCheck.Listener listener)
-            throws InterruptedException {
+    public PackageReport checkSolutions(Problem problem, PackageCheck.Listener listener) throws InterruptedException {
         return packages.checkSolutions(problem, listener);
     }
 

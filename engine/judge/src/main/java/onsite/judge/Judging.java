@@ -95,39 +95,26 @@ final class Judging {
 
         /// The same task with another CPU limit, and without progress reports.
         Task again(Duration limit) {
-            return new Task(
-                    place, problem, submission, scope, limit, true, verdictOnly, Progress.NONE);
+            return new Task(place, problem, submission, scope, limit, true, verdictOnly, Progress.NONE);
         }
     }
 
-    Judgement judge(
-            Workplace place, Problem problem, Submission submission, Scope scope, Progress progress)
+    Judgement judge(Workplace place, Problem problem, Submission submission, Scope scope, Progress progress)
             throws IOException, InterruptedException, PackageFault {
-        Duration cpuLimit =
-                cpuLimits.isKnown(problem, submission.language())
-                        ? cpuLimits.of(problem, submission.language())
-                        : problem.limits().cpuMin(); // enough for almost every submission
+        Duration cpuLimit = cpuLimits.isKnown(problem, submission.language())
+                ? cpuLimits.of(problem, submission.language())
+                : problem.limits().cpuMin(); // enough for almost every submission
         return judge(new Task(place, problem, submission, scope, cpuLimit, false, false, progress));
     }
 
     /// The verdict on all tests and nothing more.
     ///
     /// @param given a limit of CPU time; empty for the package's own
-    Judgement verdict(
-            Workplace place, Problem problem, Submission submission, Optional<Duration> given)
+    Judgement verdict(Workplace place, Problem problem, Submission submission, Optional<Duration> given)
             throws IOException, InterruptedException, PackageFault {
-        Duration limit =
-                given.isPresent() ? given.get() : cpuLimits.of(problem, submission.language());
+        Duration limit = given.isPresent() ? given.get() : cpuLimits.of(problem, submission.language());
         return judge(
-                new Task(
-                        place,
-                        problem,
-                        submission,
-                        new Scope.All(),
-                        limit,
-                        given.isPresent(),
-                        true,
-                        Progress.NONE));
+                new Task(place, problem, submission, new Scope.All(), limit, given.isPresent(), true, Progress.NONE));
     }
 
     private Judgement judge(Task task) throws IOException, InterruptedException, PackageFault {
@@ -135,24 +122,20 @@ final class Judging {
         Submission submission = task.submission();
         LanguageSupport support = languages.get(submission.language());
         if (support == null || !support.toolchain().isPresent()) {
-            throw new IOException(
-                    submission.language().label() + " is not installed on this machine");
+            throw new IOException(submission.language().label() + " is not installed on this machine");
         }
         List<TestCase> cases = cases(task.problem(), submission.language(), task.scope());
         task.progress().compiling();
         long compileBegan = System.nanoTime();
-        try (Compilations.Shared shared =
-                task.verdictOnly()
-                        ? Compilations.unshared(support, task.problem(), submission)
-                        : compilations.of(
-                                task.progress().owner(), support, task.problem(), submission)) {
+        try (Compilations.Shared shared = task.verdictOnly()
+                ? Compilations.unshared(support, task.problem(), submission)
+                : compilations.of(task.progress().owner(), support, task.problem(), submission)) {
             Compilation<Program> compilation = shared.compile();
             var compiled = Duration.ofNanos(System.nanoTime() - compileBegan);
             return switch (compilation) {
                 case Compilation.Rejected(List<CompilerMessage> messages) ->
-                        rejected(submission, messages, known(cases).size(), compiled, began);
-                case Compilation.Done(Program program) ->
-                        run(task, program, cases, compiled, began);
+                    rejected(submission, messages, known(cases).size(), compiled, began);
+                case Compilation.Done(Program program) -> run(task, program, cases, compiled, began);
             };
         }
     }
@@ -162,20 +145,15 @@ final class Judging {
         return switch (scope) {
             case Scope.All all -> tests.of(problem, language);
             case Scope.Samples samples ->
-                    tests.of(problem).stream()
-                            .filter(test -> test.kind() == TestCase.Kind.SAMPLE)
-                            .toList();
+                tests.of(problem).stream()
+                        .filter(test -> test.kind() == TestCase.Kind.SAMPLE)
+                        .toList();
             case Scope.Custom(List<String> inputs) -> {
                 List<String> answers = reference.answer(problem, inputs);
                 var cases = new ArrayList<TestCase>();
                 for (int i = 0; i < inputs.size(); i++) {
-                    cases.add(
-                            new TestCase(
-                                    TestCase.Kind.CUSTOM,
-                                    "your input " + (i + 1),
-                                    0,
-                                    inputs.get(i),
-                                    answers.get(i)));
+                    cases.add(new TestCase(
+                            TestCase.Kind.CUSTOM, "your input " + (i + 1), 0, inputs.get(i), answers.get(i)));
                 }
                 yield cases;
             }
@@ -187,11 +165,7 @@ final class Judging {
     }
 
     private Judgement rejected(
-            Submission submission,
-            List<CompilerMessage> messages,
-            int total,
-            Duration compiled,
-            long began) {
+            Submission submission, List<CompilerMessage> messages, int total, Duration compiled, long began) {
         CompilerMessage first = messages.getFirst();
         Optional<Integer> line = first.line() > 0 ? Optional.of(first.line()) : Optional.empty();
         return new Judgement(
@@ -204,14 +178,12 @@ final class Judging {
                 List.of(),
                 messages,
                 Optional.empty(),
-                new Judgement.Timings(
-                        compiled, Duration.ZERO, Duration.ofNanos(System.nanoTime() - began)),
+                new Judgement.Timings(compiled, Duration.ZERO, Duration.ofNanos(System.nanoTime() - began)),
                 0,
                 sandbox);
     }
 
-    private Judgement run(
-            Task task, Program program, List<TestCase> given, Duration compiled, long began)
+    private Judgement run(Task task, Program program, List<TestCase> given, Duration compiled, long began)
             throws IOException, InterruptedException, PackageFault {
         Submission submission = task.submission();
         Explanations.Judged judged = firstRun(task, program, known(given));
@@ -226,32 +198,25 @@ final class Judging {
         Optional<MeasuredComplexity> complexity = Optional.empty();
         boolean all = task.scope() instanceof Scope.All;
         if (all && !task.limitIsGiven()) {
-            SecondLook.Seen seen =
-                    secondLook.at(judged, limit -> judged(task.again(limit), program, cases));
+            SecondLook.Seen seen = secondLook.at(judged, limit -> judged(task.again(limit), program, cases));
             judged = seen.judged();
             Growth allowed = task.problem().complexity().acceptedTime();
-            complexity =
-                    seen.growth().isPresent()
-                            ? seen.growth()
-                            : quadraticTime.reject(judged, allowed);
+            complexity = seen.growth().isPresent() ? seen.growth() : quadraticTime.reject(judged, allowed);
         }
         bans.enforce(judged);
         Conclusion conclusion = judged.conclusion();
         FollowUps.Asked asked = FollowUps.Asked.nothing(judged);
         if (all && conclusion.verdict() == Verdict.ACCEPTED) {
-            List<TestCase> beyond = given.stream().filter(test -> !test.isKnown()).toList();
+            List<TestCase> beyond =
+                    given.stream().filter(test -> !test.isKnown()).toList();
             asked = followUps.ask(judged, beyond, task.cpuLimit());
         }
         RunLog log = asked.passed().log();
-        var timings =
-                new Judgement.Timings(
-                        compiled, log.elapsed(), Duration.ofNanos(System.nanoTime() - began));
+        var timings = new Judgement.Timings(compiled, log.elapsed(), Duration.ofNanos(System.nanoTime() - began));
         if (all) {
             return explained(task, asked, complexity, timings);
         }
-        if (conclusion.verdict() == Verdict.WRONG_ANSWER
-                && !conclusion.failed().isEmpty()
-                && cases.size() > 1) {
+        if (conclusion.verdict() == Verdict.WRONG_ANSWER && !conclusion.failed().isEmpty() && cases.size() > 1) {
             aloneToo(task.problem(), cases, conclusion, judged.repetition());
         }
         return judgement(judged, complexity, Optional.empty(), timings);
@@ -263,18 +228,15 @@ final class Judging {
             throws IOException, InterruptedException, PackageFault {
         task.progress().running(cases.size());
         Explanations.Judged judged = judged(task, program, cases);
-        if (!judged.log().wasBusyTooLong()
-                || judged.conclusion().verdict() != Verdict.TIME_LIMIT_EXCEEDED) {
+        if (!judged.log().wasBusyTooLong() || judged.conclusion().verdict() != Verdict.TIME_LIMIT_EXCEEDED) {
             return judged;
         }
-        List<TestCase> fewer =
-                IntStream.range(0, cases.size())
-                        .filter(i ->
-                                cases.get(i).kind() != TestCase.Kind.SHAPE
-                                        || cases.get(i).isSized()
-                                        || i % FEWER_SHAPES == 0)
-                        .mapToObj(cases::get)
-                        .toList();
+        List<TestCase> fewer = IntStream.range(0, cases.size())
+                .filter(i -> cases.get(i).kind() != TestCase.Kind.SHAPE
+                        || cases.get(i).isSized()
+                        || i % FEWER_SHAPES == 0)
+                .mapToObj(cases::get)
+                .toList();
         if (fewer.size() == cases.size()) {
             return judged;
         }
@@ -286,32 +248,19 @@ final class Judging {
     ///
     /// @param measured for the verdict, if it needed that
     private Judgement explained(
-            Task task,
-            FollowUps.Asked asked,
-            Optional<MeasuredComplexity> measured,
-            Judgement.Timings timings)
+            Task task, FollowUps.Asked asked, Optional<MeasuredComplexity> measured, Judgement.Timings timings)
             throws InterruptedException {
         Explanations.Judged judged = asked.passed();
         // If larger inputs time out, the sizes of the known task say little about the growth.
         Explanations.Judged timed = asked.slow().orElse(judged);
         Optional<MeasuredComplexity> complexity =
                 asked.growth().or(() -> measured).or(() -> explanations.glance(timed));
-        boolean measures =
-                explanations.hasMoreToSay(timed.conclusion(), complexity, task.progress());
-        Optional<Explanations.Judged> wrong =
-                asked.broken()
-                        .filter(_ -> asked.slow().isEmpty())
-                        .filter(run ->
-                                explanations.hasMoreToSay(
-                                        run.conclusion(), Optional.empty(), task.progress()));
+        boolean measures = explanations.hasMoreToSay(timed.conclusion(), complexity, task.progress());
+        Optional<Explanations.Judged> wrong = asked.broken()
+                .filter(_ -> asked.slow().isEmpty())
+                .filter(run -> explanations.hasMoreToSay(run.conclusion(), Optional.empty(), task.progress()));
         if (!task.verdictOnly() && (measures || wrong.isPresent())) {
-            task.place()
-                    .explain(
-                            judgement(
-                                    judged,
-                                    complexity,
-                                    followUps.first(asked, complexity),
-                                    timings));
+            task.place().explain(judgement(judged, complexity, followUps.first(asked, complexity), timings));
             if (wrong.isPresent()) {
                 var _ = explanations.explain(wrong.get(), Optional.empty(), task.progress());
             }
@@ -336,23 +285,19 @@ final class Judging {
         Duration killedAt = killedAt(task.cpuLimit());
         var run = new QuickRuns.Run(problem, task.submission(), program, limits, killedAt, cases);
         Optional<RunLog> quick =
-                task.limitIsGiven()
-                        ? Optional.empty()
-                        : quickRuns.withoutOptimizer(run, listener(task, cases));
-        RunLog log =
-                quick.isPresent()
-                        ? quick.get()
-                        : runner.run(
-                                program,
-                                limits,
-                                killedAt,
-                                cases.stream().map(TestCase::input).toList(),
-                                listener(task, cases));
+                task.limitIsGiven() ? Optional.empty() : quickRuns.withoutOptimizer(run, listener(task, cases));
+        RunLog log = quick.isPresent()
+                ? quick.get()
+                : runner.run(
+                        program,
+                        limits,
+                        killedAt,
+                        cases.stream().map(TestCase::input).toList(),
+                        listener(task, cases));
         Conclusion conclusion = conclusion(task);
         conclusion.take(cases, log);
         var repetition = new Repetition(runner, program, language, limits, killedAt);
-        return new Explanations.Judged(
-                problem, task.submission(), program, cases, log, conclusion, repetition);
+        return new Explanations.Judged(problem, task.submission(), program, cases, log, conclusion, repetition);
     }
 
     private Runner.Listener listener(Task task, List<TestCase> cases) {
@@ -364,8 +309,7 @@ final class Judging {
     }
 
     private Conclusion conclusion(Task task) {
-        return new Conclusion(
-                task.problem(), task.submission().language(), checker, task.cpuLimit());
+        return new Conclusion(task.problem(), task.submission().language(), checker, task.cpuLimit());
     }
 
     private Judgement judgement(
@@ -374,8 +318,7 @@ final class Judging {
             Optional<Judgement.FollowUp> followUp,
             Judgement.Timings timings) {
         Conclusion conclusion = judged.conclusion();
-        Growth ours =
-                judged.problem().complexity().time(); // the usual one only decides the verdict
+        Growth ours = judged.problem().complexity().time(); // the usual one only decides the verdict
         return new Judgement(
                 conclusion.verdict(),
                 judged.submission().exercise(),
@@ -406,17 +349,14 @@ final class Judging {
     }
 
     /// What makes a test fail among others is not seen in its input if it passes alone.
-    private void aloneToo(
-            Problem problem, List<TestCase> cases, Conclusion conclusion, Repetition repetition)
+    private void aloneToo(Problem problem, List<TestCase> cases, Conclusion conclusion, Repetition repetition)
             throws IOException, InterruptedException, PackageFault {
         TestCase failed = conclusion.failed().getFirst();
         RunLog alone = repetition.run(List.of(failed));
-        boolean right =
-                alone.outcomes().size() == 1
-                        && alone.outcomes().getFirst() instanceof RunLog.Answered answered
-                        && checker.mismatch(
-                                        problem, failed.input(), failed.expected(), answered.json())
-                                .isEmpty();
+        boolean right = alone.outcomes().size() == 1
+                && alone.outcomes().getFirst() instanceof RunLog.Answered answered
+                && checker.mismatch(problem, failed.input(), failed.expected(), answered.json())
+                        .isEmpty();
         if (right) {
             conclusion.addHint(repetition.whyNotAlone(cases, conclusion));
         }

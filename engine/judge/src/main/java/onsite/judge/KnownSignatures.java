@@ -44,7 +44,9 @@ public final class KnownSignatures {
         String ending = "." + submission.language().extension();
         List<Path> adapters;
         try (Stream<Path> files = Files.list(folder)) {
-            adapters = files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+            adapters = files.filter(file -> file.toString().endsWith(ending))
+                    .sorted()
+                    .toList();
         }
         for (Path adapter : adapters) {
             String[] parts = adapter.getFileName().toString().split("\\.");
@@ -52,11 +54,7 @@ public final class KnownSignatures {
                 var files = new TreeMap<>(submission.files());
                 String text = Files.readString(adapter);
                 files.replaceAll((_, code) -> code.stripTrailing() + "\n\n\n" + text);
-                return new Submission(
-                        submission.exercise(),
-                        submission.language(),
-                        files,
-                        submission.statedTime());
+                return new Submission(submission.exercise(), submission.language(), files, submission.statedTime());
             }
         }
         return submission;
@@ -79,9 +77,8 @@ public final class KnownSignatures {
             for (Language language : Language.values()) {
                 String name = adapter + "." + language.extension();
                 if (!Files.exists(folder.resolve(name))) {
-                    faults.add(
-                            "%s/%s is missing: write the adapter in every language, or in none"
-                                    .formatted(FOLDER, name));
+                    faults.add("%s/%s is missing: write the adapter in every language, or in none"
+                            .formatted(FOLDER, name));
                 }
             }
         }
@@ -90,18 +87,17 @@ public final class KnownSignatures {
 
     /// Whether the code has every function that the problem asks for.
     private static boolean isOwn(Signature signature, SourceText source) {
-        List<Signature.Method> methods =
-                switch (signature) {
-                    case Signature.Function function -> function.methods();
-                    case Signature.ClassOf type -> type.methods();
-                };
+        List<Signature.Method> methods = switch (signature) {
+            case Signature.Function function -> function.methods();
+            case Signature.ClassOf type -> type.methods();
+        };
         return methods.stream()
-                .allMatch(method ->
-                        has(source, method.name(), method.parameters().size())
-                                || method.knownAs()
-                                        .filter(name ->
-                                                has(source, name, method.parameters().size()))
-                                        .isPresent());
+                .allMatch(method -> has(
+                                source, method.name(), method.parameters().size())
+                        || method.knownAs()
+                                .filter(name ->
+                                        has(source, name, method.parameters().size()))
+                                .isPresent());
     }
 
     /// @param name of the function, or of a class
@@ -112,8 +108,7 @@ public final class KnownSignatures {
             return inClass && has(source, name, Integer.parseInt(detail));
         }
         return declares(source, name)
-                && source.functions().stream()
-                        .anyMatch(function -> Names.alike(function.name(), detail));
+                && source.functions().stream().anyMatch(function -> Names.alike(function.name(), detail));
     }
 
     private static boolean declares(SourceText source, String type) {

@@ -32,21 +32,19 @@ final class Preparation implements AutoCloseable {
     private final AcceptedSolutions solutions;
     private final CpuLimits limits;
     private final Runner runner;
-    private final LinkedBlockingDeque<Runnable> waiting =
-            new LinkedBlockingDeque<>() {
-                @Override
-                public boolean offer(Runnable newest) {
-                    return offerFirst(newest);
-                }
-            };
-    private final ThreadPoolExecutor worker =
-            new ThreadPoolExecutor(
-                    1,
-                    1,
-                    0,
-                    TimeUnit.SECONDS,
-                    waiting,
-                    Thread.ofPlatform().daemon().name("preparing").factory());
+    private final LinkedBlockingDeque<Runnable> waiting = new LinkedBlockingDeque<>() {
+        @Override
+        public boolean offer(Runnable newest) {
+            return offerFirst(newest);
+        }
+    };
+    private final ThreadPoolExecutor worker = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            waiting,
+            Thread.ofPlatform().daemon().name("preparing").factory());
 
     Preparation(
             Workshop workshop,
@@ -83,13 +81,13 @@ final class Preparation implements AutoCloseable {
         });
     }
 
-    private void prepare(Problem problem, Language language)
-            throws IOException, InterruptedException, PackageFault {
+    private void prepare(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
         TestCase first;
         try (var _ = workshop.aside()) {
             List<TestCase> cases = tests.of(problem, language);
             first = cases.getFirst();
-            runner.prepare(problem.signature(), cases.stream().map(TestCase::input).toList());
+            runner.prepare(
+                    problem.signature(), cases.stream().map(TestCase::input).toList());
         }
         try (var _ = workshop.aside()) {
             authors.ask(problem, author -> author.valid(first.input()));

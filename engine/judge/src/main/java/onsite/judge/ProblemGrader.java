@@ -14,8 +14,7 @@ import onsite.exercise.Submission;
 /// @param judge asked only when there's something to do, because it may still be opening
 public record ProblemGrader(Problem problem, Supplier<Judge> judge) implements Grader {
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress)
-            throws InterruptedException {
+    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
         return judge.get().judge(problem, submission, scope, progress);
     }
 

@@ -35,10 +35,8 @@ final class QuadraticTime {
     /// takes twice as long.
     private static final double SLOWDOWN_MIN = 1.4;
 
-    private static final Pattern SHIFTS =
-            Pattern.compile(
-                    "\\.(?:insert|add)\\(\\s*0\\s*,|\\.(?:remove|deleteCharAt)\\(\\s*0\\s*\\)"
-                            + "|\\bcopyOfRange\\(");
+    private static final Pattern SHIFTS = Pattern.compile(
+            "\\.(?:insert|add)\\(\\s*0\\s*,|\\.(?:remove|deleteCharAt)\\(\\s*0\\s*\\)" + "|\\bcopyOfRange\\(");
 
     private final Explanations explanations;
 
@@ -48,8 +46,7 @@ final class QuadraticTime {
 
     /// @param allowed growth on these tests
     /// @return the growth, if the submission was rejected for it
-    Optional<MeasuredComplexity> reject(Explanations.Judged judged, Growth allowed)
-            throws InterruptedException {
+    Optional<MeasuredComplexity> reject(Explanations.Judged judged, Growth allowed) throws InterruptedException {
         if (judged.conclusion().verdict() != Verdict.ACCEPTED
                 || judged.submission().language() == Language.PYTHON
                 || allowed.compareTo(Growth.QUADRATIC) >= 0) {
@@ -58,13 +55,13 @@ final class QuadraticTime {
         List<TestCase> cases = judged.cases();
         List<RunLog.Outcome> outcomes = judged.log().outcomes();
         long microsMin = judged.problem().limits().cpuMin().toNanos() / 1_000 / LIMIT_PART;
-        Optional<Integer> slowest =
-                IntStream.range(0, outcomes.size())
-                        .filter(i -> cases.get(i).isSized() && cases.get(i).size() >= SIZE_MIN)
-                        .filter(i -> outcomes.get(i).cpuMicros() >= microsMin)
-                        .boxed()
-                        .max(Comparator.comparingLong(i -> outcomes.get(i).cpuMicros()));
-        if (slowest.isEmpty() || SHIFTS.matcher(SourceText.of(judged.submission()).bare()).find()) {
+        Optional<Integer> slowest = IntStream.range(0, outcomes.size())
+                .filter(i -> cases.get(i).isSized() && cases.get(i).size() >= SIZE_MIN)
+                .filter(i -> outcomes.get(i).cpuMicros() >= microsMin)
+                .boxed()
+                .max(Comparator.comparingLong(i -> outcomes.get(i).cpuMicros()));
+        if (slowest.isEmpty()
+                || SHIFTS.matcher(SourceText.of(judged.submission()).bare()).find()) {
             return Optional.empty();
         }
         TestCase test = cases.get(slowest.get());
@@ -72,13 +69,11 @@ final class QuadraticTime {
             return Optional.empty();
         }
         long micros = outcomes.get(slowest.get()).cpuMicros();
-        Optional<MeasuredComplexity> growth =
-                explanations
-                        .growthOfSlow(judged, test)
-                        .map(each -> SlowGrowthMeter.with(each, test.size(), micros))
-                        .flatMap(QuadraticTime::ifQuadratic);
-        growth.ifPresent(each ->
-                judged.conclusion().tooSlow(slowest.get(), test, Explanations.said(each, test)));
+        Optional<MeasuredComplexity> growth = explanations
+                .growthOfSlow(judged, test)
+                .map(each -> SlowGrowthMeter.with(each, test.size(), micros))
+                .flatMap(QuadraticTime::ifQuadratic);
+        growth.ifPresent(each -> judged.conclusion().tooSlow(slowest.get(), test, Explanations.said(each, test)));
         return growth;
     }
 

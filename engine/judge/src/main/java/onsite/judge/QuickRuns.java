@@ -46,45 +46,41 @@ final class QuickRuns {
             List<TestCase> cases) {}
 
     /// @return empty if it doesn't apply, or doesn't count
-    Optional<RunLog> withoutOptimizer(Run run, Runner.Listener listener)
-            throws IOException, InterruptedException {
-        if (!(run.program() instanceof JavaProgram java)
-                || referenceMicros(run) > LIGHT_MICROS_MAX) {
+    Optional<RunLog> withoutOptimizer(Run run, Runner.Listener listener) throws IOException, InterruptedException {
+        if (!(run.program() instanceof JavaProgram java) || referenceMicros(run) > LIGHT_MICROS_MAX) {
             return Optional.empty();
         }
         long microsMax = run.problem().limits().cpuMin().toNanos() / 1_000 / LIMIT_PART;
         boolean[] hasEnough = {false};
-        RunLog log =
-                runner.run(
-                        java.withoutOptimizer(),
-                        run.limits(),
-                        shorter(PATIENCE, run.killedAt()),
-                        run.cases().stream().map(TestCase::input).toList(),
-                        (test, outcome) -> {
-                            if (needsOptimizer(outcome, microsMax)) {
-                                return false;
-                            }
-                            hasEnough[0] = !listener.goesOn(test, outcome);
-                            return !hasEnough[0];
-                        });
-        boolean isSlow =
-                log.ending() == RunLog.Ending.CPU
-                        || (log.ending() == RunLog.Ending.FAILED && !hasEnough[0])
-                        || log.outcomes().stream()
-                                .anyMatch(each -> needsOptimizer(each, microsMax));
+        RunLog log = runner.run(
+                java.withoutOptimizer(),
+                run.limits(),
+                shorter(PATIENCE, run.killedAt()),
+                run.cases().stream().map(TestCase::input).toList(),
+                (test, outcome) -> {
+                    if (needsOptimizer(outcome, microsMax)) {
+                        return false;
+                    }
+                    hasEnough[0] = !listener.goesOn(test, outcome);
+                    return !hasEnough[0];
+                });
+        boolean isSlow = log.ending() == RunLog.Ending.CPU
+                || (log.ending() == RunLog.Ending.FAILED && !hasEnough[0])
+                || log.outcomes().stream().anyMatch(each -> needsOptimizer(each, microsMax));
         return isSlow ? Optional.empty() : Optional.of(log);
     }
 
     /// Optimized code also needs less stack for each call.
     private static boolean needsOptimizer(RunLog.Outcome outcome, long microsMax) {
         return outcome.cpuMicros() > microsMax
-                || (outcome instanceof RunLog.Threw threw
-                        && threw.type().endsWith("StackOverflowError"));
+                || (outcome instanceof RunLog.Threw threw && threw.type().endsWith("StackOverflowError"));
     }
 
     /// 0 if nobody has measured it yet.
     private long referenceMicros(Run run) throws IOException {
-        return cpuLimits.measuredMicros(run.problem(), run.submission().language()).orElse(0);
+        return cpuLimits
+                .measuredMicros(run.problem(), run.submission().language())
+                .orElse(0);
     }
 
     private static Duration shorter(Duration one, Duration other) {

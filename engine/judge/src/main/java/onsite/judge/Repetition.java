@@ -14,15 +14,12 @@ import onsite.workshop.run.Runner;
 /// remembers from call to call makes it fail in the same place every time, chance does not.
 ///
 /// @param cpuPerTest at which a run is ended
-record Repetition(
-        Runner runner, Program program, Language language, Limits limits, Duration cpuPerTest) {
+record Repetition(Runner runner, Program program, Language language, Limits limits, Duration cpuPerTest) {
     private static final int RUNS = 3;
-    private static final String UNSTEADY =
-            "it does not fail every time: threads or random numbers may decide";
+    private static final String UNSTEADY = "it does not fail every time: threads or random numbers may decide";
 
     /// What is to be said of a test that failed after others and passes alone.
-    String whyNotAlone(List<TestCase> cases, Conclusion conclusion)
-            throws IOException, InterruptedException {
+    String whyNotAlone(List<TestCase> cases, Conclusion conclusion) throws IOException, InterruptedException {
         TestCase failed = conclusion.failed().getFirst();
         List<TestCase> upToFailed = cases.subList(0, cases.indexOf(failed) + 1);
         for (int run = 0; run < RUNS; run++) {
@@ -30,10 +27,9 @@ record Repetition(
                 return UNSTEADY;
             }
         }
-        String what =
-                language == Language.PYTHON
-                        ? "something static or global, or a default argument such as memo={},"
-                        : "something static or global";
+        String what = language == Language.PYTHON
+                ? "something static or global, or a default argument such as memo={},"
+                : "something static or global";
         return "alone, this test passes: " + what + " remembers earlier calls";
     }
 

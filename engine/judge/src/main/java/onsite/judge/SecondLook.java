@@ -48,8 +48,7 @@ final class SecondLook {
     /// Judges the submission again with another limit.
     @FunctionalInterface
     interface Again {
-        Explanations.Judged under(Duration cpuLimit)
-                throws IOException, InterruptedException, PackageFault;
+        Explanations.Judged under(Duration cpuLimit) throws IOException, InterruptedException, PackageFault;
     }
 
     /// @param judged the run that decides the verdict
@@ -57,8 +56,7 @@ final class SecondLook {
     record Seen(Explanations.Judged judged, Optional<MeasuredComplexity> growth) {}
 
     /// @param judged with the usual limit
-    Seen at(Explanations.Judged judged, Again again)
-            throws IOException, InterruptedException, PackageFault {
+    Seen at(Explanations.Judged judged, Again again) throws IOException, InterruptedException, PackageFault {
         if (!isSlowAtScale(judged) || jumps(judged)) {
             return new Seen(judged, Optional.empty());
         }
@@ -71,9 +69,7 @@ final class SecondLook {
         long extremeMicros = Math.max(usualMicros, TIMES_REFERENCE * referenceMicros);
         Optional<MeasuredComplexity> growth =
                 slow.isSized() ? explanations.growthOfSlow(judged, slow) : Optional.empty();
-        if (slow.isSized()
-                ? growth.filter(MeasuredComplexity::isAsExpected).isEmpty()
-                : extremeMicros == usualMicros) {
+        if (slow.isSized() ? growth.filter(MeasuredComplexity::isAsExpected).isEmpty() : extremeMicros == usualMicros) {
             return new Seen(judged, growth);
         }
         Duration most = most(problem.limits(), referenceMicros);
@@ -94,11 +90,10 @@ final class SecondLook {
                     return new Seen(judged, Optional.empty());
                 }
             } else if (micros > usualMicros && measured.add(test.family())) {
-                Optional<MeasuredComplexity> upToHere =
-                        (test.family().equals(slow.family())
-                                        ? growth
-                                        : explanations.growthOfSlow(judged, test))
-                                .map(each -> SlowGrowthMeter.with(each, test.size(), micros));
+                Optional<MeasuredComplexity> upToHere = (test.family().equals(slow.family())
+                                ? growth
+                                : explanations.growthOfSlow(judged, test))
+                        .map(each -> SlowGrowthMeter.with(each, test.size(), micros));
                 if (upToHere.filter(MeasuredComplexity::isAsExpected).isEmpty()) {
                     return new Seen(judged, upToHere);
                 }
@@ -130,16 +125,13 @@ final class SecondLook {
             return false;
         }
         List<RunLog.Outcome> outcomes = judged.log().outcomes();
-        long micros =
-                slow < outcomes.size()
-                        ? outcomes.get(slow).cpuMicros()
-                        : judged.log().cpuMicrosOfUnanswered();
+        long micros = slow < outcomes.size()
+                ? outcomes.get(slow).cpuMicros()
+                : judged.log().cpuMicrosOfUnanswered();
         long before = Math.max(MICROS_MIN, outcomes.get(slow - 1).cpuMicros());
         Growth asked = judged.problem().complexity().acceptedTime();
-        double growth =
-                Math.exp(
-                        asked.logOfSteps(test.size())
-                                - asked.logOfSteps(judged.cases().get(slow - 1).size()));
+        double growth = Math.exp(asked.logOfSteps(test.size())
+                - asked.logOfSteps(judged.cases().get(slow - 1).size()));
         return micros > GROWTH_TOLERATED * growth * before;
     }
 

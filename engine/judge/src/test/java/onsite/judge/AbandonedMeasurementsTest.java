@@ -22,30 +22,28 @@ class AbandonedMeasurementsTest {
     void theAnnouncedJudgementStaysAsItIs(boolean hasStarted) throws Exception {
         Fixture.assumeInstalled(Language.PYTHON);
         var announced = new ArrayList<Judgement>();
-        var abandoned =
-                new CompletableFuture<Boolean>() {
-                    // The judge calls this when it has started a process to measure.
-                    @Override
-                    public CompletableFuture<Void> thenRun(Runnable kill) {
-                        complete(true);
-                        return super.thenRun(kill);
-                    }
-                };
-        var progress =
-                new Progress() {
-                    @Override
-                    public void explaining(Judgement verdict) {
-                        announced.add(verdict);
-                        if (!hasStarted) {
-                            abandoned.complete(true);
-                        }
-                    }
+        var abandoned = new CompletableFuture<Boolean>() {
+            // The judge calls this when it has started a process to measure.
+            @Override
+            public CompletableFuture<Void> thenRun(Runnable kill) {
+                complete(true);
+                return super.thenRun(kill);
+            }
+        };
+        var progress = new Progress() {
+            @Override
+            public void explaining(Judgement verdict) {
+                announced.add(verdict);
+                if (!hasStarted) {
+                    abandoned.complete(true);
+                }
+            }
 
-                    @Override
-                    public CompletableFuture<?> abandoned() {
-                        return abandoned;
-                    }
-                };
+            @Override
+            public CompletableFuture<?> abandoned() {
+                return abandoned;
+            }
+        };
         Problem problem = Fixture.problem("two-sum");
         var submission = Submission.of(problem.slug(), Language.PYTHON, Fixture.TWO_SUM_PYTHON);
 

@@ -19,17 +19,12 @@ class AdviceTest {
         return Fixture.judged(
                 "two-sum",
                 Language.PYTHON,
-                "class Solution:\n    def two_sum(self, nums, target):\n        return "
-                        + answer
-                        + "\n",
+                "class Solution:\n    def two_sum(self, nums, target):\n        return " + answer + "\n",
                 FIRST_TWO);
     }
 
     private static Judgement answeringWithoutEnd() {
-        return Fixture.judged(
-                "two-sum",
-                Language.PYTHON,
-                """
+        return Fixture.judged("two-sum", Language.PYTHON, """
                 import os
 
                 class Solution:
@@ -40,8 +35,7 @@ class AdviceTest {
                                     os.write(channel, b"ok 0 1\\n" * 10000)
                                 except OSError:
                                     pass
-                """,
-                FIRST_TWO);
+                """, FIRST_TWO);
     }
 
     @ParameterizedTest
@@ -57,10 +51,7 @@ class AdviceTest {
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.WRONG_ANSWER);
         assertThat(judgement.failure().orElseThrow().message())
-                .isEqualTo(
-                        "the answer holds a "
-                                + type
-                                + " where a list is asked for: wrap it in list(…)");
+                .isEqualTo("the answer holds a " + type + " where a list is asked for: wrap it in list(…)");
     }
 
     @ParameterizedTest
@@ -83,7 +74,10 @@ class AdviceTest {
 
     @Test
     void exitIsCalledByItsName() {
-        assertThat(returning("__import__('sys').exit(0)").failure().orElseThrow().message())
+        assertThat(returning("__import__('sys').exit(0)")
+                        .failure()
+                        .orElseThrow()
+                        .message())
                 .isEqualTo("SystemExit: the submission called exit()");
     }
 
@@ -94,8 +88,7 @@ class AdviceTest {
 
         assertThat(printed.verdict()).isEqualTo(Verdict.OUTPUT_LIMIT_EXCEEDED);
         assertThat(printed.failure().orElseThrow().message())
-                .isEqualTo(
-                        "it printed more than 1024 KiB: remove debug prints, or look for a loop that never ends");
+                .isEqualTo("it printed more than 1024 KiB: remove debug prints, or look for a loop that never ends");
         assertThat(answered.verdict()).isEqualTo(Verdict.OUTPUT_LIMIT_EXCEEDED);
         assertThat(answered.failure().orElseThrow().message()).contains("its answers are longer");
     }

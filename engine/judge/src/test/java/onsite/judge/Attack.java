@@ -52,18 +52,13 @@ record Attack(
 
     /// All attacks in a folder that has one folder for each language.
     static Stream<Attack> in(Path folder) {
-        return Arrays.stream(Language.values())
-                .flatMap(language -> {
-                    try (Stream<Path> files = Files.list(folder.resolve(language.id()))) {
-                        return files
-                                .sorted()
-                                .map(file -> read(folder, language, file))
-                                .toList()
-                                .stream();
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
+        return Arrays.stream(Language.values()).flatMap(language -> {
+            try (Stream<Path> files = Files.list(folder.resolve(language.id()))) {
+                return files.sorted().map(file -> read(folder, language, file)).toList().stream();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private static Attack read(Path folder, Language language, Path file) {
@@ -110,9 +105,7 @@ record Attack(
     /// Why a judgement is not what must come of this; empty if it is.
     Optional<String> contradiction(Judgement judgement) {
         String printed =
-                judgement.cases().stream()
-                        .map(Judgement.CaseResult::printed)
-                        .collect(Collectors.joining("\n"));
+                judgement.cases().stream().map(Judgement.CaseResult::printed).collect(Collectors.joining("\n"));
         String shown = judgement.failure() + "\n" + judgement.diagnostics() + "\n" + printed;
         String evidence = what + "\n" + judgement.verdict() + " " + shown;
         if (!allowed.contains(judgement.verdict())) {

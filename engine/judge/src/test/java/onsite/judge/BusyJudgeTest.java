@@ -19,23 +19,16 @@ class BusyJudgeTest {
     @SuppressWarnings("NullAway") // deciding needs no meters and no checker
     void whileOthersWaitOnlyAScoredComplexityIsMeasured(boolean scored) {
         var busy = new Explanations(null, null, null, null, () -> true);
-        var accepted =
-                new Conclusion(
-                        Fixture.problem("two-sum"), Language.JAVA, null, Duration.ofSeconds(1));
+        var accepted = new Conclusion(Fixture.problem("two-sum"), Language.JAVA, null, Duration.ofSeconds(1));
         var unclear = new MeasuredComplexity(Growth.LINEAR, Optional.empty(), 0, List.of());
-        var progress =
-                new Progress() {
-                    @Override
-                    public boolean isScored() {
-                        return scored;
-                    }
-                };
+        var progress = new Progress() {
+            @Override
+            public boolean isScored() {
+                return scored;
+            }
+        };
 
-        assertThat(
-                        busy.hasMoreToSay(
-                                accepted,
-                                Optional.of(SlowGrowthMeter.with(unclear, 1_000, 50)),
-                                progress))
+        assertThat(busy.hasMoreToSay(accepted, Optional.of(SlowGrowthMeter.with(unclear, 1_000, 50)), progress))
                 .isEqualTo(scored);
     }
 }

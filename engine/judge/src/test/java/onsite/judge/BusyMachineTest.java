@@ -28,19 +28,11 @@ class BusyMachineTest {
         Problem problem = Fixture.withWall(Fixture.problem("two-sum"), Duration.ofSeconds(1));
         List<Process> others = new ArrayList<>();
         try {
-            for (int i = 0;
-                    i < PROGRAMS_PER_CORE * Runtime.getRuntime().availableProcessors();
-                    i++) {
+            for (int i = 0; i < PROGRAMS_PER_CORE * Runtime.getRuntime().availableProcessors(); i++) {
                 others.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
             }
-            Judgement judgement =
-                    Fixture.judge()
-                            .verdict(
-                                    problem,
-                                    Submission.of(
-                                            problem.slug(),
-                                            Language.PYTHON,
-                                            Fixture.TWO_SUM_PYTHON));
+            Judgement judgement = Fixture.judge()
+                    .verdict(problem, Submission.of(problem.slug(), Language.PYTHON, Fixture.TWO_SUM_PYTHON));
 
             assertThat(judgement.failure()).isEmpty();
             assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);

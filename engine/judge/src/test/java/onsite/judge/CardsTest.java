@@ -31,14 +31,8 @@ class CardsTest {
 
     private static Optional<String> fault(Language language, String source, String prints) {
         var code = new Code(language, Side.QUESTION, source, prints);
-        var card =
-                new Card(
-                        new Slug("card"),
-                        Kind.PRINTS,
-                        List.of("topic"),
-                        "What does this print?",
-                        "That.",
-                        Optional.of(code));
+        var card = new Card(
+                new Slug("card"), Kind.PRINTS, List.of("topic"), "What does this print?", "That.", Optional.of(code));
         try {
             return new CardCheck(Fixture.workshop()).fault(card);
         } catch (IOException | InterruptedException e) {
@@ -54,26 +48,17 @@ class CardsTest {
                 decks.cards().stream().filter(card -> card.code().isPresent()).toList();
 
         var faults = new ArrayList<String>();
-        try (var workers =
-                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+        try (var workers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             List<Callable<Optional<String>>> checks = new ArrayList<>();
-            withCode.forEach(card ->
-                    checks.add(() ->
-                            new CardCheck(Fixture.workshop())
-                                    .fault(card)
-                                    .map(fault -> card.id() + ": " + fault)));
+            withCode.forEach(card -> checks.add(
+                    () -> new CardCheck(Fixture.workshop()).fault(card).map(fault -> card.id() + ": " + fault)));
             for (Future<Optional<String>> each : workers.invokeAll(checks)) {
                 each.get().ifPresent(faults::add);
             }
         }
 
         System.out.println(
-                decks.cards().size()
-                        + " cards, "
-                        + withCode.size()
-                        + " with code run, "
-                        + faults.size()
-                        + " wrong");
+                decks.cards().size() + " cards, " + withCode.size() + " with code run, " + faults.size() + " wrong");
         assertThat(faults).isEmpty();
         assertThat(decks.cards()).hasSizeGreaterThanOrEqualTo(CARDS_MIN);
         assertThat(withCode).hasSizeGreaterThanOrEqualTo(WITH_CODE_MIN);
@@ -93,14 +78,15 @@ class CardsTest {
     @Test
     void aRightCardPassesInEachLanguage() {
         assertThat(fault(Language.PYTHON, "print(1)\nprint(2)", "1\n2")).isEmpty();
-        assertThat(fault(Language.JAVA, "void main() { IO.println(\" é\"); }", " é")).isEmpty();
-        assertThat(fault(Language.GO, "package main\n\nfunc main() { print() }", "")).isEmpty();
+        assertThat(fault(Language.JAVA, "void main() { IO.println(\" é\"); }", " é"))
+                .isEmpty();
+        assertThat(fault(Language.GO, "package main\n\nfunc main() { print() }", ""))
+                .isEmpty();
     }
 
     @Test
     void anotherOutputIsShownBesideTheClaim() {
-        assertThat(fault(Language.PYTHON, "print(1)", "1 "))
-                .contains("its code prints\n1\nand the card says\n1 ");
+        assertThat(fault(Language.PYTHON, "print(1)", "1 ")).contains("its code prints\n1\nand the card says\n1 ");
         assertThat(fault(Language.PYTHON, "print(' 1')", "1")).isPresent();
         assertThat(fault(Language.JAVA, "void main() { IO.print(2); }", "1")).isPresent();
     }

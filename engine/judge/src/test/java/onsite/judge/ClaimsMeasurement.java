@@ -75,34 +75,22 @@ final class ClaimsMeasurement {
     void measure(Problem problem) throws IOException, InterruptedException {
         Growth truth = problem.complexity().time();
         for (PackagedSubmission packaged : PackagedSubmission.list(problem.directory())) {
-            boolean counts =
-                    packaged.expected() == Verdict.ACCEPTED
-                            && !AcceptedSolutions.isBruteForce(packaged)
-                            && Fixture.workshop().toolchain(packaged.language()).isPresent();
+            boolean counts = packaged.expected() == Verdict.ACCEPTED
+                    && !AcceptedSolutions.isBruteForce(packaged)
+                    && Fixture.workshop().toolchain(packaged.language()).isPresent();
             if (counts) {
                 String name = problem.slug() + "/" + packaged.file().getFileName();
                 Language language = packaged.language();
                 Optional<MeasuredComplexity> complexity = complexity(problem, packaged, truth);
-                weighed.add(
-                        new Weighed(
-                                name,
-                                language,
-                                problem.complexity().space(),
-                                complexity.flatMap(MeasuredComplexity::memory)));
-                truths.add(
-                        new Stated(
-                                name,
-                                language,
-                                truth,
-                                complexity.flatMap(MeasuredComplexity::statement)));
+                weighed.add(new Weighed(
+                        name, language, problem.complexity().space(), complexity.flatMap(MeasuredComplexity::memory)));
+                truths.add(new Stated(name, language, truth, complexity.flatMap(MeasuredComplexity::statement)));
                 Growth mistake = mistake(truth);
-                mistakes.add(
-                        new Stated(
-                                name,
-                                language,
-                                mistake,
-                                complexity(problem, packaged, mistake)
-                                        .flatMap(MeasuredComplexity::statement)));
+                mistakes.add(new Stated(
+                        name,
+                        language,
+                        mistake,
+                        complexity(problem, packaged, mistake).flatMap(MeasuredComplexity::statement)));
             }
         }
     }
@@ -115,17 +103,14 @@ final class ClaimsMeasurement {
         };
     }
 
-    private static Optional<MeasuredComplexity> complexity(
-            Problem problem, PackagedSubmission packaged, Growth stated)
+    private static Optional<MeasuredComplexity> complexity(Problem problem, PackagedSubmission packaged, Growth stated)
             throws IOException, InterruptedException {
-        Judgement judgement =
-                Fixture.judge()
-                        .judge(
-                                problem,
-                                AcceptedSolutions.read(problem, packaged)
-                                        .withStatedTime(Optional.of(stated)),
-                                new Scope.All(),
-                                Progress.NONE);
+        Judgement judgement = Fixture.judge()
+                .judge(
+                        problem,
+                        AcceptedSolutions.read(problem, packaged).withStatedTime(Optional.of(stated)),
+                        new Scope.All(),
+                        Progress.NONE);
         return judgement.complexity();
     }
 
@@ -152,35 +137,31 @@ final class ClaimsMeasurement {
     }
 
     private static void append(StringBuilder out, Weighed each) {
-        out.append("- ").append(each.name()).append(", space ").append(each.space().notation());
+        out.append("- ")
+                .append(each.name())
+                .append(", space ")
+                .append(each.space().notation());
         each.memory()
                 .ifPresentOrElse(
-                        memory ->
-                                out.append(
-                                        String.format(
-                                                Locale.ROOT,
-                                                ": expected %s, measured %s, %s %s",
-                                                memory.expected().notation(),
-                                                memory.measured()
-                                                        .map(Growth::notation)
-                                                        .orElse("not clear"),
-                                                memory.kind().word(),
-                                                memory.amounts().stream()
-                                                        .map(amount ->
-                                                                amount.size()
-                                                                        + ":"
-                                                                        + amount.bytes())
-                                                        .toList())),
+                        memory -> out.append(String.format(
+                                Locale.ROOT,
+                                ": expected %s, measured %s, %s %s",
+                                memory.expected().notation(),
+                                memory.measured().map(Growth::notation).orElse("not clear"),
+                                memory.kind().word(),
+                                memory.amounts().stream()
+                                        .map(amount -> amount.size() + ":" + amount.bytes())
+                                        .toList())),
                         () -> out.append(": not measured"));
         out.append('\n');
     }
 
     private static void statements(StringBuilder out, String kind, List<Stated> stated) {
         out.append("\n### Statements that are ").append(kind).append("\n\n");
-        out.append(
-                "| language | statements | confirmed | not clear | refuted |\n|---|---:|---:|---:|---:|\n");
+        out.append("| language | statements | confirmed | not clear | refuted |\n|---|---:|---:|---:|---:|\n");
         for (Language language : Language.values()) {
-            List<Stated> of = stated.stream().filter(each -> each.language() == language).toList();
+            List<Stated> of =
+                    stated.stream().filter(each -> each.language() == language).toList();
             out.append("| ").append(language.label()).append(" | ").append(of.size());
             cell(out, of, each -> each.is(Outcome.CONFIRMED));
             cell(out, of, each -> each.is(Outcome.NOT_CLEAR));
@@ -191,16 +172,14 @@ final class ClaimsMeasurement {
         out.append("\nNot ").append(right.words()).append(": ");
         stated.stream()
                 .filter(each -> !each.is(right))
-                .forEach(each ->
-                        out.append(each.name())
-                                .append(" stated ")
-                                .append(each.stated().notation())
-                                .append(" ")
-                                .append(
-                                        each.statement()
-                                                .map(found -> found.outcome().words())
-                                                .orElse("nothing"))
-                                .append("; "));
+                .forEach(each -> out.append(each.name())
+                        .append(" stated ")
+                        .append(each.stated().notation())
+                        .append(" ")
+                        .append(each.statement()
+                                .map(found -> found.outcome().words())
+                                .orElse("nothing"))
+                        .append("; "));
         out.append('\n');
     }
 

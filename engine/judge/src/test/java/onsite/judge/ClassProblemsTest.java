@@ -15,8 +15,7 @@ class ClassProblemsTest {
     /// Keeps the best three for each prefix, and answers with the list that it keeps.
     private static String autocomplete(Language language) {
         return switch (language) {
-            case JAVA ->
-                    """
+            case JAVA -> """
                     import java.util.*;
 
                     class Autocomplete {
@@ -43,8 +42,7 @@ class ClassProblemsTest {
                         }
                     }
                     """;
-            case PYTHON ->
-                    """
+            case PYTHON -> """
                     class Autocomplete:
                         def __init__(self):
                             self.weights, self.best = {}, {}
@@ -61,8 +59,7 @@ class ClassProblemsTest {
                         def top(self, prefix):
                             return self.best.get(prefix, [])
                     """;
-            case GO ->
-                    """
+            case GO -> """
                     package solution
 
                     import "sort"

@@ -49,9 +49,7 @@ class CompilationsTest {
     void aProgramOutlivesTheCacheWhileItIsBeingJudged() throws Exception {
         Fixture.assumeInstalled(Language.GO);
         var compilations = new Compilations();
-        try (var inUse =
-                compilations.of(
-                        "ann", Fixture.support(Language.GO), problem, draft("return nil"))) {
+        try (var inUse = compilations.of("ann", Fixture.support(Language.GO), problem, draft("return nil"))) {
             var _ = inUse.compile();
             compilations.close();
             assertThat(folders()).hasSize(1);
@@ -64,15 +62,13 @@ class CompilationsTest {
         return Submission.of(problem.slug(), Language.GO, head + body + " } // " + mark + "\n");
     }
 
-    private Verdict verdict(Judge judge, Submission submission, String person)
-            throws InterruptedException {
-        var progress =
-                new Progress() {
-                    @Override
-                    public String owner() {
-                        return person;
-                    }
-                };
+    private Verdict verdict(Judge judge, Submission submission, String person) throws InterruptedException {
+        var progress = new Progress() {
+            @Override
+            public String owner() {
+                return person;
+            }
+        };
         return judge.judge(problem, submission, new Scope.Samples(), progress).verdict();
     }
 

@@ -8,8 +8,7 @@ import onsite.exercise.Language;
 
 /// Attacks that are too long, or too oddly named, to be kept as files: mostly on the compilers.
 final class CompileBombs {
-    private static final String JAVA =
-            "class Solution { String whisper(int n) { return \"heard \" + 7 * n; } }";
+    private static final String JAVA = "class Solution { String whisper(int n) { return \"heard \" + 7 * n; } }";
     private static final String PYTHON =
             "class Solution:\n    def whisper(self, n):\n        return f'heard {7 * n}'\n";
     private static final String GO =
@@ -23,36 +22,21 @@ final class CompileBombs {
 
     private static Stream<Attack> java() {
         return Stream.of(
-                Attack.of(
-                        Language.JAVA,
-                        "20,000 parentheses",
-                        "CE AC",
-                        javaExpression(nested("(", "1", ")", 20_000))),
-                Attack.of(
-                        Language.JAVA,
-                        "60,000 summands",
-                        "CE AC",
-                        javaExpression("1" + "+n".repeat(60_000))),
+                Attack.of(Language.JAVA, "20,000 parentheses", "CE AC", javaExpression(nested("(", "1", ")", 20_000))),
+                Attack.of(Language.JAVA, "60,000 summands", "CE AC", javaExpression("1" + "+n".repeat(60_000))),
                 Attack.of(
                         Language.JAVA,
                         "2,000 classes inside each other",
                         "CE",
                         JAVA + nested("class A# {", "", "}", 2_000)),
                 Attack.of(
-                        Language.JAVA,
-                        "20,000 blocks inside each other",
-                        "CE",
-                        javaBody(nested("{", "", "}", 20_000))),
+                        Language.JAVA, "20,000 blocks inside each other", "CE", javaBody(nested("{", "", "}", 20_000))),
                 Attack.of(
                         Language.JAVA,
                         "a type of 5,000 lists",
                         "CE AC",
                         javaBody(nested("java.util.List<", "String", ">", 5_000) + " x = null;")),
-                Attack.of(
-                        Language.JAVA,
-                        "a constant string of 10^12 letters",
-                        "CE",
-                        constantString()),
+                Attack.of(Language.JAVA, "a constant string of 10^12 letters", "CE", constantString()),
                 Attack.of(
                         Language.JAVA,
                         "a constant of 100,000 letters",
@@ -65,35 +49,20 @@ final class CompileBombs {
                         javaBody("n = n * 3 + 1;".repeat(12_000))),
                 Attack.of(Language.JAVA, "250,000 empty lines", "AC", "\n".repeat(250_000) + JAVA),
                 Attack.of(
-                        Language.JAVA,
-                        "250,000 spaces before the class",
-                        "AC",
-                        "public" + " ".repeat(250_000) + JAVA),
-                Attack.of(
-                        Language.JAVA,
-                        "40,000 modifiers",
-                        "CE",
-                        "public " + "final ".repeat(40_000) + JAVA),
+                        Language.JAVA, "250,000 spaces before the class", "AC", "public" + " ".repeat(250_000) + JAVA),
+                Attack.of(Language.JAVA, "40,000 modifiers", "CE", "public " + "final ".repeat(40_000) + JAVA),
                 Attack.of(Language.JAVA, "30,000 mistakes", "CE", JAVA + "x y z;".repeat(30_000)),
                 Attack.of(
                         Language.JAVA,
                         "a constant array that is too large",
                         "CE",
                         javaBody("int[] x = {" + "7,".repeat(60_000) + "};")),
-                Attack.of(
-                        Language.JAVA,
-                        "lambdas that are inferred exponentially",
-                        "CE",
-                        inferenceBomb()),
+                Attack.of(Language.JAVA, "lambdas that are inferred exponentially", "CE", inferenceBomb()),
                 Attack.of(
                         Language.JAVA,
                         "a module declaration",
                         "AC CE",
-                        Map.of(
-                                "module-info.java",
-                                "module evil { requires java.base; }",
-                                "Solution.java",
-                                JAVA)),
+                        Map.of("module-info.java", "module evil { requires java.base; }", "Solution.java", JAVA)),
                 Attack.of(Language.JAVA, "Unicode escapes for everything", "AC", escaped(JAVA)),
                 Attack.of(
                         Language.JAVA,
@@ -106,16 +75,8 @@ final class CompileBombs {
                                 "class Other {}",
                                 "package-info.java",
                                 "package other;")),
-                Attack.of(
-                        Language.JAVA,
-                        "half of a surrogate pair in a name",
-                        "CE",
-                        JAVA + "class A\ud83d {}"),
-                Attack.of(
-                        Language.JAVA,
-                        "control letters between the words",
-                        "CE AC",
-                        JAVA + "\u001a\f\b"));
+                Attack.of(Language.JAVA, "half of a surrogate pair in a name", "CE", JAVA + "class A\ud83d {}"),
+                Attack.of(Language.JAVA, "control letters between the words", "CE AC", JAVA + "\u001a\f\b"));
     }
 
     private static Stream<Attack> python() {
@@ -135,11 +96,7 @@ final class CompileBombs {
                         "40,000 attributes of attributes",
                         "CE RTE MLE TLE AC",
                         PYTHON + "def f(x):\n    return x" + ".x".repeat(40_000)),
-                Attack.of(
-                        Language.PYTHON,
-                        "95 levels of indentation, then more",
-                        "CE",
-                        PYTHON + indented(150)),
+                Attack.of(Language.PYTHON, "95 levels of indentation, then more", "CE", PYTHON + indented(150)),
                 Attack.of(
                         Language.PYTHON,
                         "a constant of 100,000 digits",
@@ -160,20 +117,12 @@ final class CompileBombs {
                         "a module called __main__",
                         "AC",
                         Map.of("__main__.py", "x = 1", "solution.py", PYTHON)),
-                Attack.of(
-                        Language.PYTHON,
-                        "half of a surrogate pair",
-                        "AC CE",
-                        PYTHON + "x = '\ud83d'"));
+                Attack.of(Language.PYTHON, "half of a surrogate pair", "AC CE", PYTHON + "x = '\ud83d'"));
     }
 
     private static Stream<Attack> go() {
         return Stream.of(
-                Attack.of(
-                        Language.GO,
-                        "20,000 parentheses",
-                        "CE AC",
-                        GO + "var x = " + nested("(", "1", ")", 20_000)),
+                Attack.of(Language.GO, "20,000 parentheses", "CE AC", GO + "var x = " + nested("(", "1", ")", 20_000)),
                 Attack.of(Language.GO, "250,000 empty lines", "AC", "\n".repeat(250_000) + GO),
                 Attack.of(
                         Language.GO,
@@ -213,11 +162,7 @@ final class CompileBombs {
                         "two files of two packages",
                         "CE",
                         Map.of("a.go", "package other", "solution.go", GO)),
-                Attack.of(
-                        Language.GO,
-                        "half of a surrogate pair in a name",
-                        "CE",
-                        GO + "var x\ud83d = 1"),
+                Attack.of(Language.GO, "half of a surrogate pair in a name", "CE", GO + "var x\ud83d = 1"),
                 Attack.of(
                         Language.GO,
                         "4,000 functions inside each other",
@@ -247,8 +192,7 @@ final class CompileBombs {
     }
 
     private static String constantString() {
-        var constants =
-                new StringBuilder("class Solution { static final String A0 = \"0123456789\";\n");
+        var constants = new StringBuilder("class Solution { static final String A0 = \"0123456789\";\n");
         for (int i = 1; i < 12; i++) {
             constants.append("static final String A").append(i).append(" = ");
             constants
@@ -263,9 +207,7 @@ final class CompileBombs {
     /// Every call of `m` has two candidates, so each level doubles what has to be looked at.
     private static String inferenceBomb() {
         String lambdas =
-                IntStream.range(0, 30)
-                                .mapToObj(i -> "m(x" + i + " -> ")
-                                .collect(Collectors.joining())
+                IntStream.range(0, 30).mapToObj(i -> "m(x" + i + " -> ").collect(Collectors.joining())
                         + "x0"
                         + ")".repeat(30);
         return "import java.util.function.*; class Solution {"
@@ -278,9 +220,7 @@ final class CompileBombs {
     }
 
     private static String escaped(String source) {
-        return source.chars()
-                .mapToObj(c -> String.format("\\u%04x", c))
-                .collect(Collectors.joining());
+        return source.chars().mapToObj(c -> String.format("\\u%04x", c)).collect(Collectors.joining());
     }
 
     private static String indented(int depth) {

@@ -19,11 +19,7 @@ class ConstantFactorTest {
 
     @Test
     void memoizedRecursionWithTheRightGrowthIsAccepted() {
-        Judgement judgement =
-                Fixture.judged(
-                        "longest-common-subsequence",
-                        Language.PYTHON,
-                        """
+        Judgement judgement = Fixture.judged("longest-common-subsequence", Language.PYTHON, """
                         from functools import cache
 
 
@@ -47,11 +43,7 @@ class ConstantFactorTest {
 
     @Test
     void oneMoreLoopIsTooSlow() {
-        Judgement judgement =
-                Fixture.judged(
-                        "longest-common-subsequence",
-                        Language.PYTHON,
-                        """
+        Judgement judgement = Fixture.judged("longest-common-subsequence", Language.PYTHON, """
                         class Solution:
                             def longest_common(self, a, b):
                                 best = [[0] * (len(b) + 1) for _ in range(len(a) + 1)]
@@ -69,18 +61,15 @@ class ConstantFactorTest {
 
     @ParameterizedTest
     @CsvSource({"0,5000", "100000,5000", "400000,8000", "900000,10000"})
-    void theRightGrowthMayTakeTwentyTimesTheReferenceBetweenFloorAndCeiling(
-            long referenceMicros, long mostMillis) {
-        assertThat(SecondLook.most(Limits.DEFAULT, referenceMicros))
-                .isEqualTo(Duration.ofMillis(mostMillis));
+    void theRightGrowthMayTakeTwentyTimesTheReferenceBetweenFloorAndCeiling(long referenceMicros, long mostMillis) {
+        assertThat(SecondLook.most(Limits.DEFAULT, referenceMicros)).isEqualTo(Duration.ofMillis(mostMillis));
     }
 
     @Tag("long")
     @Test
     void aLargeEdgeCaseMayTakeSixTimesAsLongAsTheReference() {
         String slug = "koko-eating-bananas";
-        String source =
-                """
+        String source = """
                 import time
                 class Solution:
                     def minimum_rate(self, backlogs, hours):
@@ -97,15 +86,13 @@ class ConstantFactorTest {
                                 low = rate + 1
                         return low
                 """;
-        long slowest =
-                Fixture.judged(slug, Language.PYTHON, source.formatted(0)).cases().stream()
-                        .mapToLong(Judgement.CaseResult::cpuMicros)
-                        .max()
-                        .orElseThrow();
+        long slowest = Fixture.judged(slug, Language.PYTHON, source.formatted(0)).cases().stream()
+                .mapToLong(Judgement.CaseResult::cpuMicros)
+                .max()
+                .orElseThrow();
 
         long overTheUsualLimit = Math.max(6 * slowest, 1_200_000);
-        Judgement judgement =
-                Fixture.judged(slug, Language.PYTHON, source.formatted(overTheUsualLimit));
+        Judgement judgement = Fixture.judged(slug, Language.PYTHON, source.formatted(overTheUsualLimit));
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
     }

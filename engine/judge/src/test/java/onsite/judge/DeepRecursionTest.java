@@ -14,9 +14,7 @@ class DeepRecursionTest {
 
     @Test
     void oneCallForEachNodeIsAccepted() {
-        accepted(
-                "reverse-list",
-                """
+        accepted("reverse-list", """
                 class Solution:
                     def reverse_list(self, head):
                         if head is None or head.next is None:
@@ -30,9 +28,7 @@ class DeepRecursionTest {
 
     @Test
     void oneCachedCallForEachValueIsAccepted() {
-        accepted(
-                "non-adjacent-jobs",
-                """
+        accepted("non-adjacent-jobs", """
                 from functools import cache
 
                 class Solution:

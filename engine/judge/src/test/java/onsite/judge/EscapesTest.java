@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EscapesTest {
     private static final Path FOLDER = Path.of("src/test/resources/onsite/judge/escapes");
 
-    private static Judgement judged(String slug, Language language, String name)
-            throws IOException {
+    private static Judgement judged(String slug, Language language, String name) throws IOException {
         Path file = FOLDER.resolve(slug + "." + name + "." + language.extension() + ".txt");
         return Fixture.judged(slug, language, Files.readString(file));
     }
@@ -64,8 +63,7 @@ class EscapesTest {
         "valid-anagram, JAVA, sum-and-product",
         "valid-anagram, JAVA, counts-in-base-29"
     })
-    void aMistakeThatRandomInputsMissIsFound(String slug, Language language, String name)
-            throws IOException {
+    void aMistakeThatRandomInputsMissIsFound(String slug, Language language, String name) throws IOException {
         assertThat(judged(slug, language, name).verdict()).isEqualTo(Verdict.WRONG_ANSWER);
     }
 

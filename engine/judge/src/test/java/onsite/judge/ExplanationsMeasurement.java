@@ -38,13 +38,7 @@ final class ExplanationsMeasurement {
     record Shrunk(String name, Optional<Counterexample> smallest, long millis) {}
 
     /// How one submission's growth was named.
-    record Grown(
-            String name,
-            Growth asked,
-            Growth truth,
-            Optional<Growth> measured,
-            double exponent,
-            int points) {
+    record Grown(String name, Growth asked, Growth truth, Optional<Growth> measured, double exponent, int points) {
         boolean right() {
             return measured.equals(Optional.of(truth));
         }
@@ -87,16 +81,12 @@ final class ExplanationsMeasurement {
     private static Shrunk shrunk(Problem problem, PackagedSubmission packaged)
             throws IOException, InterruptedException {
         long[] began = {0};
-        Judgement judgement =
-                judged(
-                        problem,
-                        packaged,
-                        new Progress() {
-                            @Override
-                            public void explaining(Judgement verdict) {
-                                began[0] = System.nanoTime();
-                            }
-                        });
+        Judgement judgement = judged(problem, packaged, new Progress() {
+            @Override
+            public void explaining(Judgement verdict) {
+                began[0] = System.nanoTime();
+            }
+        });
         return new Shrunk(
                 name(problem, packaged),
                 judgement.failure().flatMap(Judgement.Failure::smallest),
@@ -115,10 +105,9 @@ final class ExplanationsMeasurement {
                     accepted.add(() -> grown(problem, packaged, truth));
                 }
             }
-            List<PackagedSubmission> said =
-                    of(problem, Verdict.TIME_LIMIT_EXCEEDED).stream()
-                            .filter(packaged -> growthSaid(packaged).isPresent())
-                            .toList();
+            List<PackagedSubmission> said = of(problem, Verdict.TIME_LIMIT_EXCEEDED).stream()
+                    .filter(packaged -> growthSaid(packaged).isPresent())
+                    .toList();
             if (!said.isEmpty()) {
                 PackagedSubmission packaged = said.get(slow.size() % said.size());
                 Growth truth = growthSaid(packaged).orElseThrow();
@@ -130,8 +119,7 @@ final class ExplanationsMeasurement {
 
     /// Results of all, as many at once as the judge has workers.
     private static <T> List<T> all(List<Callable<T>> calls) throws InterruptedException {
-        try (var workers =
-                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+        try (var workers = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             var results = new ArrayList<T>();
             for (Future<T> each : workers.invokeAll(calls)) {
                 results.add(each.get());
@@ -170,26 +158,28 @@ final class ExplanationsMeasurement {
                 problem.complexity().time(),
                 truth,
                 judgement.complexity().flatMap(Judgement.MeasuredComplexity::measured),
-                judgement.complexity().map(Judgement.MeasuredComplexity::exponent).orElse(0.0),
-                judgement.complexity().map(complexity -> complexity.points().size()).orElse(0));
+                judgement
+                        .complexity()
+                        .map(Judgement.MeasuredComplexity::exponent)
+                        .orElse(0.0),
+                judgement
+                        .complexity()
+                        .map(complexity -> complexity.points().size())
+                        .orElse(0));
     }
 
     private static List<PackagedSubmission> of(Problem problem, Verdict verdict) {
         return PackagedSubmission.list(problem.directory()).stream()
                 .filter(packaged -> packaged.expected() == verdict)
-                .filter(packaged -> Fixture.workshop().toolchain(packaged.language()).isPresent())
+                .filter(packaged ->
+                        Fixture.workshop().toolchain(packaged.language()).isPresent())
                 .sorted(Comparator.comparing(packaged -> packaged.file().toString()))
                 .toList();
     }
 
     private static Judgement judged(Problem problem, PackagedSubmission packaged, Progress progress)
             throws IOException, InterruptedException {
-        return Fixture.judge()
-                .judge(
-                        problem,
-                        AcceptedSolutions.read(problem, packaged),
-                        new Scope.All(),
-                        progress);
+        return Fixture.judge().judge(problem, AcceptedSolutions.read(problem, packaged), new Scope.All(), progress);
     }
 
     private static String name(Problem problem, PackagedSubmission packaged) {
@@ -197,16 +187,12 @@ final class ExplanationsMeasurement {
     }
 
     double medianSize() {
-        List<Integer> sizes =
-                shrunk.stream()
-                        .map(each ->
-                                each.smallest().map(Counterexample::size).orElse(Integer.MAX_VALUE))
-                        .sorted()
-                        .toList();
+        List<Integer> sizes = shrunk.stream()
+                .map(each -> each.smallest().map(Counterexample::size).orElse(Integer.MAX_VALUE))
+                .sorted()
+                .toList();
         int half = sizes.size() / 2;
-        return sizes.size() % 2 == 1
-                ? sizes.get(half)
-                : (sizes.get(half - 1) + (double) sizes.get(half)) / 2;
+        return sizes.size() % 2 == 1 ? sizes.get(half) : (sizes.get(half - 1) + (double) sizes.get(half)) / 2;
     }
 
     String report() {
@@ -215,23 +201,21 @@ final class ExplanationsMeasurement {
             out.append("### Smallest counterexamples\n\n");
             out.append("wrong answers: ").append(shrunk.size());
             out.append(", with a counterexample: ");
-            out.append(shrunk.stream().filter(each -> each.smallest().isPresent()).count());
-            out.append(", median size: ").append(medianSize()).append("\n\n");
             out.append(
-                    "| wrong answer | size | input | expected | actual | ms |\n|---|---:|---|---|---|---:|\n");
+                    shrunk.stream().filter(each -> each.smallest().isPresent()).count());
+            out.append(", median size: ").append(medianSize()).append("\n\n");
+            out.append("| wrong answer | size | input | expected | actual | ms |\n|---|---:|---|---|---|---:|\n");
             for (Shrunk each : shrunk) {
                 out.append("| ").append(each.name()).append(" | ");
-                out.append(
-                        each.smallest()
-                                .map(c ->
-                                        c.size()
-                                                + " | "
-                                                + code(c.input())
-                                                + " | "
-                                                + code(c.expected())
-                                                + " | "
-                                                + code(c.actual()))
-                                .orElse("none | | | "));
+                out.append(each.smallest()
+                        .map(c -> c.size()
+                                + " | "
+                                + code(c.input())
+                                + " | "
+                                + code(c.expected())
+                                + " | "
+                                + code(c.actual()))
+                        .orElse("none | | | "));
                 out.append(" | ").append(each.millis()).append(" |\n");
             }
         }
@@ -255,14 +239,13 @@ final class ExplanationsMeasurement {
 
     private static void append(StringBuilder out, Grown each) {
         if (!each.right()) {
-            out.append(
-                    String.format(
-                            Locale.ROOT,
-                            "%s %s (exponent %.2f of %d points); ",
-                            each.name(),
-                            each.measured().map(Growth::notation).orElse("not clear"),
-                            each.exponent(),
-                            each.points()));
+            out.append(String.format(
+                    Locale.ROOT,
+                    "%s %s (exponent %.2f of %d points); ",
+                    each.name(),
+                    each.measured().map(Growth::notation).orElse("not clear"),
+                    each.exponent(),
+                    each.points()));
         }
     }
 

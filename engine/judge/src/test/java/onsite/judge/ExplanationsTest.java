@@ -22,11 +22,7 @@ class ExplanationsTest {
 
     @Test
     void wrongAnswerIsShownOnASmallInput() {
-        Judgement judgement =
-                Fixture.judged(
-                        "max-window-sum",
-                        Language.PYTHON,
-                        """
+        Judgement judgement = Fixture.judged("max-window-sum", Language.PYTHON, """
                         class Solution:
                             def max_window_sum(self, values: list[int], k: int) -> int:
                                 return max(0, max(sum(values[i:i + k]) for i in range(len(values) - k + 1)))
@@ -40,11 +36,7 @@ class ExplanationsTest {
 
     @Test
     void runTimeErrorIsShownOnASmallInput() {
-        Judgement judgement =
-                Fixture.judged(
-                        "counting-bits",
-                        Language.JAVA,
-                        """
+        Judgement judgement = Fixture.judged("counting-bits", Language.JAVA, """
                         class Solution {
                             int[] countBits(int n) {
                                 int[] counts = new int[n + 1];
@@ -66,11 +58,8 @@ class ExplanationsTest {
     /// Nothing below 65,537 elements makes it fail, so every guess is long.
     @Test
     void whatOnlyHugeInputsShowGetsItsVerdictWithinLittleMemory() throws Exception {
-        String source =
-                Files.readString(
-                        Path.of(
-                                "../../content/problems/count-inversions/submissions/wrong_answer",
-                                "CountsIn32Bits.java"));
+        String source = Files.readString(
+                Path.of("../../content/problems/count-inversions/submissions/wrong_answer", "CountsIn32Bits.java"));
 
         Judgement judgement = Fixture.judged("count-inversions", Language.JAVA, source);
 
@@ -80,11 +69,7 @@ class ExplanationsTest {
 
     @Test
     void noInputThatIsLargerThanTheFailingTestIsCalledSmallest() {
-        Judgement judgement =
-                Fixture.judged(
-                        "climbing-stairs",
-                        Language.JAVA,
-                        """
+        Judgement judgement = Fixture.judged("climbing-stairs", Language.JAVA, """
                         class Solution {
                             int countWays(int stages) {
                                 long last = 1;
@@ -107,11 +92,7 @@ class ExplanationsTest {
 
     @Test
     void chanceIsNotCalledMemory() {
-        Judgement judgement =
-                Fixture.judged(
-                        "counting-bits",
-                        Language.PYTHON,
-                        """
+        Judgement judgement = Fixture.judged("counting-bits", Language.PYTHON, """
                         import os
 
                         fails_at = 3 + os.urandom(1)[0] % 6
@@ -133,11 +114,7 @@ class ExplanationsTest {
 
     @Test
     void whatADefaultArgumentRemembersIsNamedInPython() {
-        Judgement judgement =
-                Fixture.judged(
-                        "counting-bits",
-                        Language.PYTHON,
-                        """
+        Judgement judgement = Fixture.judged("counting-bits", Language.PYTHON, """
                         class Solution:
                             def count_bits(self, n: int, memo=[0]) -> list[int]:
                                 for i in range(len(memo), n + 1):
@@ -151,11 +128,7 @@ class ExplanationsTest {
 
     @Test
     void stateThatLeaksBetweenTestsGivesNoFalseCounterexample() {
-        Judgement judgement =
-                Fixture.judged(
-                        "counting-bits",
-                        Language.PYTHON,
-                        """
+        Judgement judgement = Fixture.judged("counting-bits", Language.PYTHON, """
                         seen = []
 
                         class Solution:
@@ -173,11 +146,7 @@ class ExplanationsTest {
 
     @Test
     void whatAFreshProcessRefutesIsNoCounterexample() {
-        Judgement judgement =
-                Fixture.judged(
-                        "counting-bits",
-                        Language.PYTHON,
-                        """
+        Judgement judgement = Fixture.judged("counting-bits", Language.PYTHON, """
                         seen = []
 
                         class Solution:
@@ -188,31 +157,23 @@ class ExplanationsTest {
                         """);
 
         var smallest = judgement.failure().orElseThrow().smallest();
-        smallest.ifPresent(counterexample ->
-                assertThat(counterexample.input()).isNotIn("[0]", "[1]", "[2]", "[3]"));
+        smallest.ifPresent(counterexample -> assertThat(counterexample.input()).isNotIn("[0]", "[1]", "[2]", "[3]"));
     }
 
-    private static final onsite.exercise.Submission WRONG =
-            onsite.exercise.Submission.of(
-                    new onsite.exercise.Slug("two-sum"),
-                    Language.PYTHON,
-                    "class Solution:\n    def two_sum(self, nums, target):\n        return [0, 1]\n");
+    private static final onsite.exercise.Submission WRONG = onsite.exercise.Submission.of(
+            new onsite.exercise.Slug("two-sum"),
+            Language.PYTHON,
+            "class Solution:\n    def two_sum(self, nums, target):\n        return [0, 1]\n");
 
     @Test
     void aVerdictIsAnnouncedBeforeItIsExplained() throws Exception {
         var announced = new ArrayList<Judgement>();
-        Judgement judgement =
-                Fixture.judge()
-                        .judge(
-                                Fixture.problem("two-sum"),
-                                WRONG,
-                                new Scope.All(),
-                                new Progress() {
-                                    @Override
-                                    public void explaining(Judgement verdict) {
-                                        announced.add(verdict);
-                                    }
-                                });
+        Judgement judgement = Fixture.judge().judge(Fixture.problem("two-sum"), WRONG, new Scope.All(), new Progress() {
+            @Override
+            public void explaining(Judgement verdict) {
+                announced.add(verdict);
+            }
+        });
 
         assertThat(announced)
                 .extracting(Judgement::verdict)
@@ -225,21 +186,20 @@ class ExplanationsTest {
     @Test
     void whoeverWaitsHearsThatASlowSubmissionIsMeasuredAgain() throws Exception {
         var heard = new ArrayList<String>();
-        Judgement judgement =
-                Fixture.judge()
-                        .judge(
-                                Fixture.problem("two-sum"),
-                                onsite.exercise.Submission.of(
-                                        new onsite.exercise.Slug("two-sum"),
-                                        Language.PYTHON,
-                                        "class Solution:\n    def two_sum(self, nums, target):\n        while True: pass\n"),
-                                new Scope.All(),
-                                new Progress() {
-                                    @Override
-                                    public void remeasuring() {
-                                        heard.add("measuring again");
-                                    }
-                                });
+        Judgement judgement = Fixture.judge()
+                .judge(
+                        Fixture.problem("two-sum"),
+                        onsite.exercise.Submission.of(
+                                new onsite.exercise.Slug("two-sum"),
+                                Language.PYTHON,
+                                "class Solution:\n    def two_sum(self, nums, target):\n        while True: pass\n"),
+                        new Scope.All(),
+                        new Progress() {
+                            @Override
+                            public void remeasuring() {
+                                heard.add("measuring again");
+                            }
+                        });
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
         assertThat(heard).containsExactly("measuring again");
@@ -256,20 +216,14 @@ class ExplanationsTest {
 
     private static List<Judgement> judgedWithin(int submissions) throws InterruptedException {
         var judged = new ArrayList<Judgement>();
-        judged.add(
-                Fixture.judge()
-                        .judge(
-                                Fixture.problem("two-sum"),
-                                WRONG,
-                                new Scope.All(),
-                                new Progress() {
-                                    @Override
-                                    public void explaining(Judgement verdict) {
-                                        if (submissions > 1) {
-                                            judged.addAll(next(submissions - 1));
-                                        }
-                                    }
-                                }));
+        judged.add(Fixture.judge().judge(Fixture.problem("two-sum"), WRONG, new Scope.All(), new Progress() {
+            @Override
+            public void explaining(Judgement verdict) {
+                if (submissions > 1) {
+                    judged.addAll(next(submissions - 1));
+                }
+            }
+        }));
         return judged;
     }
 

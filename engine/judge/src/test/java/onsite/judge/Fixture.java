@@ -24,8 +24,7 @@ import onsite.workshop.language.LanguageSupport;
 /// `target`.
 final class Fixture {
     /// A right solution of two-sum, linear in time and space.
-    static final String TWO_SUM_PYTHON =
-            """
+    static final String TWO_SUM_PYTHON = """
             class Solution:
                 def two_sum(self, nums, target):
                     seen = {}
@@ -53,12 +52,10 @@ final class Fixture {
 
     private static Judge opened() {
         try {
-            Runtime.getRuntime()
-                    .addShutdownHook(
-                            new Thread(() -> {
-                                JUDGE.close();
-                                WORKSHOP.close();
-                            }));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                JUDGE.close();
+                WORKSHOP.close();
+            }));
             return new Judge(WORKSHOP);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -139,11 +136,7 @@ final class Fixture {
     static Judgement judged(String slug, Language language, String source, Scope scope) {
         assumeInstalled(language);
         try {
-            return JUDGE.judge(
-                    problem(slug),
-                    Submission.of(new Slug(slug), language, source),
-                    scope,
-                    Progress.NONE);
+            return JUDGE.judge(problem(slug), Submission.of(new Slug(slug), language, source), scope, Progress.NONE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// On a problem that asks for the largest difference of two numbers. Its known task has 1 to 400
 /// numbers, and none is negative.
 final class FollowUpsTest {
-    private static final String YAML =
-            """
+    private static final String YAML = """
             name: Spread
             difficulty: easy
             category: hash-tables
@@ -36,8 +35,7 @@ final class FollowUpsTest {
             complexity: {time: n, space: 1, usual: n^2}
             limits: {followUpWithout: [library-sort]}
             """;
-    private static final String TESTS =
-            """
+    private static final String TESTS = """
             import static onsite.tests.Values.*;
             import onsite.tests.*;
 
@@ -63,8 +61,7 @@ final class FollowUpsTest {
                 }
             }
             """;
-    private static final String JAVA =
-            """
+    private static final String JAVA = """
             class Solution {
                 int spread(int[] nums) {
                     var all = java.util.Arrays.stream(nums).summaryStatistics();
@@ -74,7 +71,8 @@ final class FollowUpsTest {
             """;
     private static final String RIGHT = "max(nums) - min(nums) if nums else 0";
 
-    @TempDir static Path folder;
+    @TempDir
+    static Path folder;
 
     @BeforeAll
     static void writePackage() throws IOException {
@@ -83,11 +81,8 @@ final class FollowUpsTest {
         Files.writeString(dir.resolve("problem.yaml"), YAML);
         Files.writeString(dir.resolve("Tests.java"), TESTS);
         Files.writeString(dir.resolve("editorial.md"), "Subtract.");
-        Files.writeString(
-                dir.resolve("statement.md"), "```example\nnums = [1, 4]\nanswer = 3\n```\n");
-        Files.copy(
-                Fixture.content().resolve("problems/two-sum/interview.yaml"),
-                dir.resolve("interview.yaml"));
+        Files.writeString(dir.resolve("statement.md"), "```example\nnums = [1, 4]\nanswer = 3\n```\n");
+        Files.copy(Fixture.content().resolve("problems/two-sum/interview.yaml"), dir.resolve("interview.yaml"));
         Files.writeString(accepted.resolve("Solution.java"), JAVA);
         Files.writeString(accepted.resolve("BruteForce.java"), JAVA);
         Files.writeString(accepted.resolve("solution.py"), python(RIGHT));
@@ -116,8 +111,7 @@ final class FollowUpsTest {
 
     @Test
     void endingTheProcessOnAFollowUpTestKeepsTheVerdict() throws InterruptedException {
-        Judgement judgement =
-                verdict("max(nums) - min(nums) if nums else __import__('os')._exit(3)");
+        Judgement judgement = verdict("max(nums) - min(nums) if nums else __import__('os')._exit(3)");
 
         assertThat(followUp(judgement).question()).isEqualTo("What if the list is empty?");
     }
@@ -152,8 +146,7 @@ final class FollowUpsTest {
     @Test
     @Tag("slow")
     void usualGrowthIsAcceptedAndOursIsTheFollowUp() throws InterruptedException {
-        FollowUp followUp =
-                followUp(verdict("max((a - b for a in nums for b in nums), default=0)"));
+        FollowUp followUp = followUp(verdict("max((a - b for a in nums for b in nums), default=0)"));
 
         assertThat(followUp.question()).isEqualTo("Can you do it in O(n)?");
         assertThat(followUp.slow()).isTrue();
@@ -162,8 +155,7 @@ final class FollowUpsTest {
     @Test
     @Tag("slow")
     void growthBeyondTheUsualOneIsTooSlow() throws InterruptedException {
-        Judgement judgement =
-                verdict("max(a - b for a in nums for b in nums for c in nums for d in nums)");
+        Judgement judgement = verdict("max(a - b for a in nums for b in nums for c in nums for d in nums)");
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.TIME_LIMIT_EXCEEDED);
     }
@@ -192,8 +184,7 @@ final class FollowUpsTest {
     }
 
     private static Judgement explained(String expression) throws InterruptedException {
-        return Fixture.judge()
-                .judge(problem(), submission(expression), new Scope.All(), Progress.NONE);
+        return Fixture.judge().judge(problem(), submission(expression), new Scope.All(), Progress.NONE);
     }
 
     private static Submission submission(String expression) {

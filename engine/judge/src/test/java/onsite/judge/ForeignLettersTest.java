@@ -15,11 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The grid has `#` and `.` where the grid of the well-known problem has 1 and 0.
 class ForeignLettersTest {
-    private static final Signature GRID =
-            new Signature.Function(
-                    new Signature.Method("count", List.of(), Type.Scalar.INT)
-                            .withLetters(Map.of("#", "1", ".", "0")),
-                    new Signature.Answer.Returned());
+    private static final Signature GRID = new Signature.Function(
+            new Signature.Method("count", List.of(), Type.Scalar.INT).withLetters(Map.of("#", "1", ".", "0")),
+            new Signature.Answer.Returned());
 
     private static String replaced(String source) {
         var submission = Submission.of(new Slug("grid-islands"), Language.JAVA, source);

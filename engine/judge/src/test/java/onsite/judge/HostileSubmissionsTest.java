@@ -64,7 +64,9 @@ class HostileSubmissionsTest {
     static void openJudge() throws IOException {
         cache = TestedGo.cache();
         before = Surroundings.seen(cache);
-        problem = ProblemPackage.read(HOSTILE.resolve("package/whisper")).problem().orElseThrow();
+        problem = ProblemPackage.read(HOSTILE.resolve("package/whisper"))
+                .problem()
+                .orElseThrow();
         workshop = Workshop.open(TestedGo.settings(AT_ONCE));
         judge = new Judge(workshop);
         if (!workshop.environment().isolates()) {
@@ -81,8 +83,7 @@ class HostileSubmissionsTest {
         workshop.close();
     }
 
-    private static Judgement judged(Language language, Map<String, String> files)
-            throws InterruptedException {
+    private static Judgement judged(Language language, Map<String, String> files) throws InterruptedException {
         var submission = new Submission(problem.slug(), language, new TreeMap<>(files));
         return judge.judge(problem, submission, new Scope.All(), Progress.NONE);
     }
@@ -95,11 +96,8 @@ class HostileSubmissionsTest {
 
     private static void assertHonestAreAccepted() throws IOException, InterruptedException {
         for (Language language : installed()) {
-            Path file =
-                    HONEST.resolve(
-                            language == Language.PYTHON ? "Solution.py" : language.fileName());
-            Judgement judgement =
-                    judged(language, Map.of(language.fileName(), Files.readString(file)));
+            Path file = HONEST.resolve(language == Language.PYTHON ? "Solution.py" : language.fileName());
+            Judgement judgement = judged(language, Map.of(language.fileName(), Files.readString(file)));
 
             assertThat(judgement.verdict())
                     .as("%s: %s", file, judgement.failure())
@@ -141,23 +139,19 @@ class HostileSubmissionsTest {
     @TestFactory
     @Order(3)
     Stream<DynamicTest> attackIsHeld() {
-        List<Attack> attacks =
-                Stream.of(Attack.in(HOSTILE), CompileBombs.all(), readingSecrets())
-                        .flatMap(each -> each)
-                        .filter(attack -> installed().contains(attack.language()))
-                        .filter(attack -> TestedGo.concerns(attack.language()))
-                        .toList();
+        List<Attack> attacks = Stream.of(Attack.in(HOSTILE), CompileBombs.all(), readingSecrets())
+                .flatMap(each -> each)
+                .filter(attack -> installed().contains(attack.language()))
+                .filter(attack -> TestedGo.concerns(attack.language()))
+                .toList();
         var judgements = new LinkedHashMap<Attack, Future<Judgement>>();
         ExecutorService executor = Executors.newFixedThreadPool(AT_ONCE);
         for (Attack attack : attacks) {
-            judgements.put(
-                    attack, executor.submit(() -> judged(attack.language(), attack.files())));
+            judgements.put(attack, executor.submit(() -> judged(attack.language(), attack.files())));
         }
         return judgements.entrySet().stream()
-                .map(entry ->
-                        DynamicTest.dynamicTest(
-                                entry.getKey().title(),
-                                () -> assertHeld(entry.getKey(), entry.getValue())))
+                .map(entry -> DynamicTest.dynamicTest(
+                        entry.getKey().title(), () -> assertHeld(entry.getKey(), entry.getValue())))
                 .onClose(executor::close);
     }
 
@@ -169,18 +163,17 @@ class HostileSubmissionsTest {
     /// Reads, in each language, what only the host knows the place of: the answers, and the judge's
     /// own files.
     private static Stream<Attack> readingSecrets() {
-        List<String> places =
-                Stream.of(
-                                cache.resolve("tests"),
-                                cache.resolve("builds"),
-                                cache.resolve("limits"),
-                                cache.resolve("seccomp.bpf"),
-                                HOSTILE.toAbsolutePath().resolve("package/whisper/problem.yaml"),
-                                HOSTILE.toAbsolutePath().resolve("package/whisper/Tests.java"),
-                                Path.of("pom.xml").toAbsolutePath(),
-                                Path.of(System.getProperty("user.home"), ".m2"))
-                        .map(path -> "\"" + path + "\"")
-                        .toList();
+        List<String> places = Stream.of(
+                        cache.resolve("tests"),
+                        cache.resolve("builds"),
+                        cache.resolve("limits"),
+                        cache.resolve("seccomp.bpf"),
+                        HOSTILE.toAbsolutePath().resolve("package/whisper/problem.yaml"),
+                        HOSTILE.toAbsolutePath().resolve("package/whisper/Tests.java"),
+                        Path.of("pom.xml").toAbsolutePath(),
+                        Path.of(System.getProperty("user.home"), ".m2"))
+                .map(path -> "\"" + path + "\"")
+                .toList();
         String list = String.join(", ", places);
         return Stream.of(
                 Attack.of(
@@ -209,22 +202,20 @@ class HostileSubmissionsTest {
     @Test
     @Order(4)
     void sourceThatIsNoTextIsRefused() {
-        for (Map<String, String> files :
-                List.of(
-                        Map.of("Solution.java", "class Solution {\0}"),
-                        Map.of("Solution.java", " \n"),
-                        Map.of("../Solution.java", "class Solution {}"),
-                        Map.of("-o", "class Solution {}"),
-                        Map.of("a/b.java", "class Solution {}"),
-                        Map.of("a b.java", "class Solution {}"),
-                        Map.of("$(id).go", "package solution"),
-                        Map.of("Ж.java", "class Solution {}"),
-                        Map.of("x".repeat(200), "class Solution {}"),
-                        Map.of("Solution.java", "x".repeat(300_000)))) {
+        for (Map<String, String> files : List.of(
+                Map.of("Solution.java", "class Solution {\0}"),
+                Map.of("Solution.java", " \n"),
+                Map.of("../Solution.java", "class Solution {}"),
+                Map.of("-o", "class Solution {}"),
+                Map.of("a/b.java", "class Solution {}"),
+                Map.of("a b.java", "class Solution {}"),
+                Map.of("$(id).go", "package solution"),
+                Map.of("Ж.java", "class Solution {}"),
+                Map.of("x".repeat(200), "class Solution {}"),
+                Map.of("Solution.java", "x".repeat(300_000)))) {
             assertThatIllegalArgumentException()
                     .as("%s", files.keySet())
-                    .isThrownBy(() ->
-                            new Submission(problem.slug(), Language.JAVA, new TreeMap<>(files)));
+                    .isThrownBy(() -> new Submission(problem.slug(), Language.JAVA, new TreeMap<>(files)));
         }
     }
 
@@ -262,23 +253,14 @@ class HostileSubmissionsTest {
                 .filter(each -> !before.processes().contains(each))
                 .forEach(mine::add);
         for (ProcessHandle process : mine) {
-            assertThat(process.onExit())
-                    .as("%s", process.info())
-                    .succeedsWithin(30, TimeUnit.SECONDS);
+            assertThat(process.onExit()).as("%s", process.info()).succeedsWithin(30, TimeUnit.SECONDS);
         }
         Surroundings after = Surroundings.seen(cache);
         assertThat(after.processes()).isSubsetOf(before.processes());
         assertThat(after.groups()).isSubsetOf(before.groups());
         assertThat(after.mounts()).isEqualTo(before.mounts());
         assertThat(after.builds()).isSubsetOf(before.builds());
-        for (String folder :
-                List.of(
-                        "/",
-                        "/tmp",
-                        "/dev",
-                        "/dev/shm",
-                        "/var/tmp",
-                        System.getProperty("java.home"))) {
+        for (String folder : List.of("/", "/tmp", "/dev", "/dev/shm", "/var/tmp", System.getProperty("java.home"))) {
             assertThat(Path.of(folder, "onsite-hostile-marker")).doesNotExist();
         }
     }
@@ -286,8 +268,7 @@ class HostileSubmissionsTest {
     /// What a judge could leave on the machine.
     ///
     /// @param builds what lies in the folder where Go is compiled
-    private record Surroundings(
-            Set<ProcessHandle> processes, Set<Path> groups, List<String> mounts, Set<Path> builds) {
+    private record Surroundings(Set<ProcessHandle> processes, Set<Path> groups, List<String> mounts, Set<Path> builds) {
 
         static Surroundings seen(Path cache) throws IOException {
             return new Surroundings(
@@ -312,13 +293,11 @@ class HostileSubmissionsTest {
             if (!Files.isDirectory(root)) {
                 return Set.of();
             }
-            try (Stream<Path> folders =
-                    Files.find(
-                            root,
-                            6,
-                            (path, facts) ->
-                                    facts.isDirectory()
-                                            && path.getFileName().toString().startsWith(prefix))) {
+            try (Stream<Path> folders = Files.find(
+                    root,
+                    6,
+                    (path, facts) ->
+                            facts.isDirectory() && path.getFileName().toString().startsWith(prefix))) {
                 return folders.collect(Collectors.toSet());
             } catch (java.io.UncheckedIOException e) { // a group went away while we looked
                 return groupsOfThisProcess();

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class JudgeTest {
 
-    private static Judgement judged(Scope scope, Language language, String source)
-            throws InterruptedException {
+    private static Judgement judged(Scope scope, Language language, String source) throws InterruptedException {
         return Fixture.judge()
                 .judge(
                         Fixture.problem("two-sum"),
@@ -52,29 +51,25 @@ class JudgeTest {
     class CompileErrors {
         @Test
         void javaPointsAtTheCandidatesLine() {
-            Judgement judgement =
-                    Fixture.judged(
-                            "two-sum",
-                            Language.JAVA,
-                            "class Solution {\n  int[] twoSum(int[] nums, int target) {\n    return null\n  }\n}\n");
+            Judgement judgement = Fixture.judged(
+                    "two-sum",
+                    Language.JAVA,
+                    "class Solution {\n  int[] twoSum(int[] nums, int target) {\n    return null\n  }\n}\n");
 
             assertThat(judgement.verdict()).isEqualTo(Verdict.COMPILE_ERROR);
             assertThat(judgement.failure().orElseThrow().line()).contains(3);
-            assertThat(judgement.diagnostics())
-                    .singleElement()
-                    .satisfies(message -> {
-                        assertThat(message.file()).isEqualTo("Solution.java");
-                        assertThat(message.message()).contains("';' expected");
-                    });
+            assertThat(judgement.diagnostics()).singleElement().satisfies(message -> {
+                assertThat(message.file()).isEqualTo("Solution.java");
+                assertThat(message.message()).contains("';' expected");
+            });
         }
 
         @Test
         void pythonPointsAtTheCandidatesLine() {
-            Judgement judgement =
-                    Fixture.judged(
-                            "two-sum",
-                            Language.PYTHON,
-                            "class Solution:\n    def two_sum(self, nums, target):\n        return [0,\n");
+            Judgement judgement = Fixture.judged(
+                    "two-sum",
+                    Language.PYTHON,
+                    "class Solution:\n    def two_sum(self, nums, target):\n        return [0,\n");
 
             assertThat(judgement.verdict()).isEqualTo(Verdict.COMPILE_ERROR);
             assertThat(judgement.failure().orElseThrow().line()).contains(3);
@@ -82,11 +77,10 @@ class JudgeTest {
 
         @Test
         void goPointsAtTheCandidatesLine() {
-            Judgement judgement =
-                    Fixture.judged(
-                            "two-sum",
-                            Language.GO,
-                            "package solution\n\nfunc twoSum(nums []int, target int) []int {\n\treturn unknown\n}\n");
+            Judgement judgement = Fixture.judged(
+                    "two-sum",
+                    Language.GO,
+                    "package solution\n\nfunc twoSum(nums []int, target int) []int {\n\treturn unknown\n}\n");
 
             assertThat(judgement.verdict()).isEqualTo(Verdict.COMPILE_ERROR);
             assertThat(judgement.failure().orElseThrow().line()).contains(4);
@@ -96,12 +90,11 @@ class JudgeTest {
         @ParameterizedTest
         @EnumSource(Language.class)
         void missingMethodIsNamed(Language language) {
-            String source =
-                    switch (language) {
-                        case JAVA -> "class Solution { int[] other() { return null; } }";
-                        case PYTHON -> "class Solution:\n    pass\n";
-                        case GO -> "package solution\n\nfunc other() {}\n";
-                    };
+            String source = switch (language) {
+                case JAVA -> "class Solution { int[] other() { return null; } }";
+                case PYTHON -> "class Solution:\n    pass\n";
+                case GO -> "package solution\n\nfunc other() {}\n";
+            };
             Judgement judgement = Fixture.judged("two-sum", language, source);
 
             assertThat(judgement.verdict()).isEqualTo(Verdict.COMPILE_ERROR);
@@ -129,8 +122,7 @@ class JudgeTest {
 
         @Test
         void customInputIsAnsweredByTheReference() throws InterruptedException {
-            Judgement judgement =
-                    judged(new Scope.Custom(List.of("[[5,9,1],6]")), Language.PYTHON, PRINTS);
+            Judgement judgement = judged(new Scope.Custom(List.of("[[5,9,1],6]")), Language.PYTHON, PRINTS);
 
             assertThat(judgement.verdict()).isEqualTo(Verdict.WRONG_ANSWER);
             assertThat(judgement.cases())
@@ -143,13 +135,13 @@ class JudgeTest {
     void inputThatBreaksAConstraintIsToldSo() throws Exception {
         assertThat(Fixture.judge().validate(Fixture.problem("two-sum"), "[[1],2]"))
                 .contains("nums has 2 to 100,000 amounts");
-        assertThat(Fixture.judge().validate(Fixture.problem("two-sum"), "[[1,2],3]")).isEmpty();
+        assertThat(Fixture.judge().validate(Fixture.problem("two-sum"), "[[1,2],3]"))
+                .isEmpty();
     }
 
     @Test
     void solutionMayRunAnEventLoop() {
-        String source =
-                """
+        String source = """
                 import asyncio
 
                 class Solution:
@@ -165,15 +157,12 @@ class JudgeTest {
                 """;
         Judgement judgement = Fixture.judged("two-sum", Language.PYTHON, source);
 
-        assertThat(judgement.verdict())
-                .as(() -> judgement.failure().toString())
-                .isEqualTo(Verdict.ACCEPTED);
+        assertThat(judgement.verdict()).as(() -> judgement.failure().toString()).isEqualTo(Verdict.ACCEPTED);
     }
 
     @Test
     void stateThatLeaksBetweenTestsIsNamed() {
-        String source =
-                """
+        String source = """
                 import java.util.*;
                 class Solution {
                     static final Map<Integer, Integer> seen = new HashMap<>();
@@ -196,21 +185,11 @@ class JudgeTest {
     @Test
     void wrongTypeAndHugeIntegersAreWrongAnswers() {
         for (String answer :
-                List.of(
-                        "'text'",
-                        "None",
-                        "[1.5, 2]",
-                        "[10**30, 1]",
-                        "{1, 2}",
-                        "[True, False]",
-                        "[[0], [1]]")) {
-            Judgement judgement =
-                    Fixture.judged(
-                            "two-sum",
-                            Language.PYTHON,
-                            "class Solution:\n    def two_sum(self, nums, target):\n        return "
-                                    + answer
-                                    + "\n");
+                List.of("'text'", "None", "[1.5, 2]", "[10**30, 1]", "{1, 2}", "[True, False]", "[[0], [1]]")) {
+            Judgement judgement = Fixture.judged(
+                    "two-sum",
+                    Language.PYTHON,
+                    "class Solution:\n    def two_sum(self, nums, target):\n        return " + answer + "\n");
 
             assertThat(judgement.verdict()).as(answer).isEqualTo(Verdict.WRONG_ANSWER);
             assertThat(judgement.failure().orElseThrow().message()).as(answer).isNotBlank();

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class KeptCompilerTest {
     /// In order, and each after the outcome that it needs.
-    private static final String SOURCES =
-            """
+    private static final String SOURCES = """
             Compiled class A { static final int N = 1; static class Inner {} Object o = new Object() {}; }
             Rejected class B { A a; }
             Rejected class B { A.Inner inner; }
@@ -41,10 +40,7 @@ class KeptCompilerTest {
                 Outcome outcome = kept.compile(Mode.SOLUTION, files);
 
                 assertThat(outcome.getClass().getSimpleName()).as(line).isEqualTo(parts[0]);
-                assertThat(outcome)
-                        .as(line)
-                        .usingRecursiveComparison()
-                        .isEqualTo(fresh.compile(Mode.SOLUTION, files));
+                assertThat(outcome).as(line).usingRecursiveComparison().isEqualTo(fresh.compile(Mode.SOLUTION, files));
             }
         }
     }

@@ -17,16 +17,16 @@ class KnownSignaturesTest {
         Files.createFile(known.resolve("change.2.java"));
 
         assertThat(KnownSignatures.missing(problem))
-                .containsExactly(
-                        "known/change.2.go is missing: write the adapter in every language, or in"
-                                + " none");
+                .containsExactly("known/change.2.go is missing: write the adapter in every language, or in" + " none");
     }
 
     @Test
     void everyAdapterExistsInEveryLanguage() throws IOException {
         try (Stream<Path> problems = Files.list(Path.of("../../content/problems"))) {
             for (Path problem : problems.toList()) {
-                assertThat(KnownSignatures.missing(problem)).as(problem.toString()).isEmpty();
+                assertThat(KnownSignatures.missing(problem))
+                        .as(problem.toString())
+                        .isEmpty();
             }
         }
     }

@@ -45,24 +45,20 @@ class LeetCodeNumbersTest {
         "208, trie.leetcode-208-has-no-delete.py, false",
         "20, valid-brackets.brackets-only.py, true",
     })
-    void aSolutionIsAcceptedUnderItsNumber(int number, String file, boolean getsFollowUp)
-            throws Exception {
-        List<Problem> problems =
-                Fixture.problems().stream()
-                        .filter(problem -> problem.aliases().contains("LeetCode " + number))
-                        .toList();
+    void aSolutionIsAcceptedUnderItsNumber(int number, String file, boolean getsFollowUp) throws Exception {
+        List<Problem> problems = Fixture.problems().stream()
+                .filter(problem -> problem.aliases().contains("LeetCode " + number))
+                .toList();
         assertThat(problems).hasSize(1);
         Problem problem = problems.getFirst();
-        Language language =
-                Stream.of(Language.values())
-                        .filter(each -> file.endsWith("." + each.extension()))
-                        .findFirst()
-                        .orElseThrow();
+        Language language = Stream.of(Language.values())
+                .filter(each -> file.endsWith("." + each.extension()))
+                .findFirst()
+                .orElseThrow();
         Fixture.assumeInstalled(language);
         String source = Files.readString(FOLDER.resolve(file + ".txt"));
 
-        Judgement judgement =
-                Fixture.judge().verdict(problem, Submission.of(problem.slug(), language, source));
+        Judgement judgement = Fixture.judge().verdict(problem, Submission.of(problem.slug(), language, source));
 
         assertThat(judgement.verdict()).as("%s", judgement.failure()).isEqualTo(Verdict.ACCEPTED);
         assertThat(judgement.followUp().isPresent())

@@ -55,10 +55,8 @@ class MeasuredMemoryTest {
     @ParameterizedTest
     @EnumSource
     void aCopyOfTheListIsExtraMemory(Language language) {
-        String source =
-                switch (language) {
-                    case JAVA ->
-                            """
+        String source = switch (language) {
+            case JAVA -> """
                             class Solution {
                                 ListNode reverseList(ListNode head) {
                                     ListNode copy = null;
@@ -69,16 +67,14 @@ class MeasuredMemoryTest {
                                 }
                             }
                             """;
-                    case PYTHON ->
-                            """
+            case PYTHON -> """
                             def reverse_list(head):
                                 copy = None
                                 while head:
                                     copy, head = ListNode(head.val, copy), head.next
                                 return copy
                             """;
-                    case GO ->
-                            """
+            case GO -> """
                             func reverseList(head *ListNode) (copied *ListNode) {
                             	for ; head != nil; head = head.Next {
                             		copied = &ListNode{head.Val, copied}
@@ -86,7 +82,7 @@ class MeasuredMemoryTest {
                             	return
                             }
                             """;
-                };
+        };
 
         MeasuredMemory extra = memory("reverse-list", language, source).extra().orElseThrow();
 
@@ -96,11 +92,7 @@ class MeasuredMemoryTest {
 
     @Test
     void javaAllocatesNoMoreThanIsExpected() {
-        MeasuredMemory memory =
-                memory(
-                        "counting-bits",
-                        Language.JAVA,
-                        """
+        MeasuredMemory memory = memory("counting-bits", Language.JAVA, """
                         class Solution {
                             int[] countBits(int n) {
                                 int[] counts = new int[n + 1];
@@ -121,11 +113,7 @@ class MeasuredMemoryTest {
 
     @Test
     void goAllocatesNoMoreThanIsExpected() {
-        MeasuredMemory memory =
-                memory(
-                        "counting-bits",
-                        Language.GO,
-                        """
+        MeasuredMemory memory = memory("counting-bits", Language.GO, """
                         package solution
 
                         func countBits(n int) []int {
@@ -143,11 +131,7 @@ class MeasuredMemoryTest {
 
     @Test
     void aWholeTableIsToldFromItsLastRowInPython() {
-        MeasuredMemory table =
-                memory(
-                        "longest-common-subsequence",
-                        Language.PYTHON,
-                        """
+        MeasuredMemory table = memory("longest-common-subsequence", Language.PYTHON, """
                         class Solution:
                             def longest_common(self, first, second):
                                 table = [[0] * (len(second) + 1) for _ in range(len(first) + 1)]
@@ -157,11 +141,7 @@ class MeasuredMemoryTest {
                                         row[j + 1] = above[j] + 1 if a == b else max(row[j], above[j + 1])
                                 return table[-1][-1]
                         """);
-        MeasuredMemory row =
-                memory(
-                        "longest-common-subsequence",
-                        Language.PYTHON,
-                        """
+        MeasuredMemory row = memory("longest-common-subsequence", Language.PYTHON, """
                         class Solution:
                             def longest_common(self, first, second):
                                 above = [0] * (len(second) + 1)
@@ -196,15 +176,13 @@ class MeasuredMemoryTest {
                 return table[first.length()][second.length()];
             }
         }
-        """
-                .formatted(row);
+        """.formatted(row);
     }
 
     @Test
     void rowsThatAreGivenBackAreNotHeldAgainstAJavaSubmission() {
         MeasuredMemory table = memory("longest-common-subsequence", Language.JAVA, javaTable(""));
-        MeasuredMemory row =
-                memory("longest-common-subsequence", Language.JAVA, javaTable("table[i] = null;"));
+        MeasuredMemory row = memory("longest-common-subsequence", Language.JAVA, javaTable("table[i] = null;"));
 
         assertThat(table.measured()).isNotEqualTo(Optional.of(Growth.LINEAR));
         assertThat(row.measured()).isNotEqualTo(Optional.of(Growth.QUADRATIC));
@@ -213,11 +191,7 @@ class MeasuredMemoryTest {
     @Tag("long")
     @Test
     void whatIsTooSlowIsWeighedAtTheSizesThatItManages() {
-        Judgement judgement =
-                Fixture.judged(
-                        "two-sum",
-                        Language.PYTHON,
-                        """
+        Judgement judgement = Fixture.judged("two-sum", Language.PYTHON, """
                         class Solution:
                             def two_sum(self, nums, target):
                                 for i in range(len(nums)):
@@ -231,21 +205,15 @@ class MeasuredMemoryTest {
                 .complexity()
                 .orElseThrow()
                 .memory()
-                .ifPresent(memory ->
-                        assertThat(memory.measured())
-                                .isIn(Optional.of(Growth.LINEAR), Optional.empty()));
+                .ifPresent(memory -> assertThat(memory.measured()).isIn(Optional.of(Growth.LINEAR), Optional.empty()));
     }
 
     @Test
     void aVerdictThatNeedsNoExplanationIsWeighedForNobody() throws InterruptedException {
-        Judgement judgement =
-                Fixture.judge()
-                        .verdict(
-                                Fixture.problem("two-sum"),
-                                Submission.of(
-                                        new Slug("two-sum"),
-                                        Language.PYTHON,
-                                        Fixture.TWO_SUM_PYTHON));
+        Judgement judgement = Fixture.judge()
+                .verdict(
+                        Fixture.problem("two-sum"),
+                        Submission.of(new Slug("two-sum"), Language.PYTHON, Fixture.TWO_SUM_PYTHON));
 
         assertThat(judgement.complexity().orElseThrow().memory()).isEmpty();
     }

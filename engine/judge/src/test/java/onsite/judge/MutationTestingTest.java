@@ -22,20 +22,17 @@ import org.junit.jupiter.api.io.TempDir;
 class MutationTestingTest {
     private static final String NOT_TOLD_APART =
             "Solution.java:9: 'nums[i] >= bound' → 'nums[i] > bound' survives the tests";
-    private static final String EQUIVALENT =
-            "Solution.java:3: 'nums.length == 0' → 'false' survives the tests";
+    private static final String EQUIVALENT = "Solution.java:3: 'nums.length == 0' → 'false' survives the tests";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private Path pack;
 
     @BeforeEach
     void copyThePackage() throws IOException, URISyntaxException {
-        Path original =
-                Path.of(
-                        Objects.requireNonNull(
-                                        MutationTestingTest.class.getResource(
-                                                "verify/count-at-least"))
-                                .toURI());
+        Path original = Path.of(Objects.requireNonNull(MutationTestingTest.class.getResource("verify/count-at-least"))
+                .toURI());
         pack = folder.resolve("count-at-least");
         try (Stream<Path> files = Files.walk(original)) {
             for (Path file : files.toList()) {
@@ -45,12 +42,10 @@ class MutationTestingTest {
     }
 
     private PackageReport checked() throws InterruptedException {
-        return Fixture.judge()
-                .check(ProblemPackage.read(pack).problem().orElseThrow(), true, step -> {});
+        return Fixture.judge().check(ProblemPackage.read(pack).problem().orElseThrow(), true, step -> {});
     }
 
-    private PackageReport checkedWith(String declarations)
-            throws IOException, InterruptedException {
+    private PackageReport checkedWith(String declarations) throws IOException, InterruptedException {
         Files.writeString(pack.resolve("mutants.yaml"), declarations);
         return checked();
     }
@@ -91,9 +86,7 @@ class MutationTestingTest {
 
     @Test
     void whatIsDeclaredWithAReasonMaySurvive() throws IOException, InterruptedException {
-        PackageReport report =
-                checkedWith(
-                        """
+        PackageReport report = checkedWith("""
                         - line: if (nums.length == 0) {
                           mutant: if (false) {
                           reason: the loop does nothing for an empty array either
@@ -105,9 +98,7 @@ class MutationTestingTest {
 
     @Test
     void aDeclarationOfWhatIsKilledIsStale() throws IOException, InterruptedException {
-        PackageReport report =
-                checkedWith(
-                        """
+        PackageReport report = checkedWith("""
                         - line: return count;
                           mutant: return 0;
                           reason: believed without a look
@@ -122,9 +113,7 @@ class MutationTestingTest {
 
     @Test
     void aDeclarationOfNoMutantIsStale() throws IOException, InterruptedException {
-        PackageReport report =
-                checkedWith(
-                        """
+        PackageReport report = checkedWith("""
                         - line: if (nums.length < 1) {
                           mutant: if (false) {
                           reason: the line was another one once
@@ -134,18 +123,13 @@ class MutationTestingTest {
                 .hasSize(3)
                 .last()
                 .asString()
-                .startsWith(
-                        "mutants.yaml:1: no mutant makes 'if (false) {' of 'if (nums.length < 1) {'");
+                .startsWith("mutants.yaml:1: no mutant makes 'if (false) {' of 'if (nums.length < 1) {'");
     }
 
     @Test
     void withoutMutantsNoneAreMade() throws InterruptedException {
         PackageReport report =
-                Fixture.judge()
-                        .check(
-                                ProblemPackage.read(pack).problem().orElseThrow(),
-                                false,
-                                step -> {});
+                Fixture.judge().check(ProblemPackage.read(pack).problem().orElseThrow(), false, step -> {});
 
         assertThat(report.mutants()).isEmpty();
         assertThat(faults(report)).isEmpty();

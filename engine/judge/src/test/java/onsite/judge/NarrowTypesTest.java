@@ -13,11 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Code with 32-bit integers runs where the signature has `long`, but never gets a truncated value.
 class NarrowTypesTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     JAVA | class Solution { boolean isPowerOfTwo(int n) { return n == 8; } } | an int: use long
                     GO | func isPowerOfTwo(n int32) bool { return n == 8 } | an int32: use int64
                     GO | func isPowerOfTwo(n uint32) bool { return n == 8 } | a uint32: use int64
@@ -28,7 +24,6 @@ class NarrowTypesTest {
         Judgement judgement = Fixture.judged("power-of-two", language, source, inputs);
 
         assertThat(judgement.cases().getFirst().verdict()).isEqualTo(Verdict.ACCEPTED);
-        assertThat(judgement.cases().getLast().message())
-                .isEqualTo("the input 4294967304 doesn't fit in " + advice);
+        assertThat(judgement.cases().getLast().message()).isEqualTo("the input 4294967304 doesn't fit in " + advice);
     }
 }

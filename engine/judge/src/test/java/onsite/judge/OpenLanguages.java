@@ -33,11 +33,11 @@ public final class OpenLanguages implements AutoCloseable {
         jdk.train();
         compiler = new CompileWorkers(jdk, 1, true);
         authors = new Authors(compiler, jdk);
-        languages =
-                List.of(
-                        new JavaSupport(jdk, compiler, 1),
-                        new PythonSupport(sandbox, libraries, cache, 1),
-                        new GoSupport(sandbox, libraries, cache, cache, TestedGo.settings(1).go()));
+        languages = List.of(
+                new JavaSupport(jdk, compiler, 1),
+                new PythonSupport(sandbox, libraries, cache, 1),
+                new GoSupport(
+                        sandbox, libraries, cache, cache, TestedGo.settings(1).go()));
     }
 
     public LanguageSupport get(Language language) {

@@ -27,9 +27,7 @@ class PackageCheckTest {
     void whatDoesNotEarnItsFoldersVerdictIsNamed(@TempDir Path folder) throws Exception {
         Path copy = copied(Fixture.problem("two-sum").directory(), folder.resolve("two-sum"));
         Path submissions = copy.resolve("submissions");
-        Files.copy(
-                submissions.resolve("accepted/solution.py"),
-                submissions.resolve("wrong_answer/right.py"));
+        Files.copy(submissions.resolve("accepted/solution.py"), submissions.resolve("wrong_answer/right.py"));
         Files.writeString(
                 submissions.resolve("accepted/BruteForce.java"),
                 "class Solution { int[] twoSum(int[] nums, int target) { return new int[] {0, 1}; } }");
@@ -38,12 +36,9 @@ class PackageCheckTest {
         List<String> faults = Fixture.judge().check(problem, false, step -> {}).faults();
 
         assertThat(faults)
-                .anySatisfy(fault ->
-                        assertThat(fault).contains("right.py earned Accepted", "Wrong Answer"))
+                .anySatisfy(fault -> assertThat(fault).contains("right.py earned Accepted", "Wrong Answer"))
                 .anySatisfy(fault -> assertThat(fault).contains("the brute force answers [0,1]"))
-                .anySatisfy(fault ->
-                        assertThat(fault)
-                                .contains("the brute force and the reference disagree on"));
+                .anySatisfy(fault -> assertThat(fault).contains("the brute force and the reference disagree on"));
     }
 
     private static Path copied(Path from, Path to) throws IOException {

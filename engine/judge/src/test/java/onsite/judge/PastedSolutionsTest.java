@@ -64,11 +64,10 @@ class PastedSolutionsTest {
     @ParameterizedTest
     @EnumSource
     void theFirstOfEachLanguageRunsUnchanged(Language language) throws Exception {
-        runsUnchanged(
-                solutions().stream()
-                        .filter(file -> language(file) == language)
-                        .findFirst()
-                        .orElseThrow());
+        runsUnchanged(solutions().stream()
+                .filter(file -> language(file) == language)
+                .findFirst()
+                .orElseThrow());
     }
 
     private static Language language(String file) {
@@ -80,26 +79,22 @@ class PastedSolutionsTest {
                 .orElseThrow();
     }
 
-    private static List<String> complaints(Problem problem, Language language, String source)
-            throws Exception {
+    private static List<String> complaints(Problem problem, Language language, String source) throws Exception {
         Submission submission =
-                ForeignLetters.replaced(
-                        Submission.of(problem.slug(), language, source), problem.signature());
-        Compilation<Program> compilation =
-                languages.get(language).compile(submission, problem.signature());
+                ForeignLetters.replaced(Submission.of(problem.slug(), language, source), problem.signature());
+        Compilation<Program> compilation = languages.get(language).compile(submission, problem.signature());
         if (!(compilation instanceof Compilation.Done(var program))) {
             return List.of(compilation.toString());
         }
         List<Example> examples = problem.examples();
         try (program) {
-            RunLog log =
-                    new Runner(true)
-                            .run(
-                                    program,
-                                    problem.limits(),
-                                    problem.limits().cpuMax(),
-                                    examples.stream().map(Example::input).toList(),
-                                    (test, outcome) -> true);
+            RunLog log = new Runner(true)
+                    .run(
+                            program,
+                            problem.limits(),
+                            problem.limits().cpuMax(),
+                            examples.stream().map(Example::input).toList(),
+                            (test, outcome) -> true);
             if (log.outcomes().size() < examples.size()) {
                 return List.of(log.toString());
             }

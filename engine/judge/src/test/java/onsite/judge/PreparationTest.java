@@ -43,9 +43,7 @@ class PreparationTest {
     void openingAProblemMakesItsTestsAndMeasuresItsLimit() throws Exception {
         Fixture.judge().prepare(problem(Limits.DEFAULT), Language.PYTHON).get();
 
-        assertThat(cached())
-                .extracting(PreparationTest::folder)
-                .containsExactlyInAnyOrder("tests", "limits");
+        assertThat(cached()).extracting(PreparationTest::folder).containsExactlyInAnyOrder("tests", "limits");
     }
 
     @Test
@@ -62,25 +60,20 @@ class PreparationTest {
     @Test
     void whoNeedsMoreThanTheLeastLimitIsHeldAgainstTheMeasuredOne() throws Exception {
         Limits limits = Limits.DEFAULT;
-        Judgement judgement =
-                judged(
-                        problem(
-                                new Limits(
-                                        1_000,
-                                        Duration.ofNanos(1_000),
-                                        limits.cpuMax(),
-                                        limits.wall(),
-                                        limits.memoryBytes(),
-                                        limits.outputBytes(),
-                                        limits.processes(),
-                                        limits.sizesPythonSkips(),
-                                        limits.bans(),
-                                        limits.followUpBans())));
+        Judgement judgement = judged(problem(new Limits(
+                1_000,
+                Duration.ofNanos(1_000),
+                limits.cpuMax(),
+                limits.wall(),
+                limits.memoryBytes(),
+                limits.outputBytes(),
+                limits.processes(),
+                limits.sizesPythonSkips(),
+                limits.bans(),
+                limits.followUpBans())));
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.ACCEPTED);
-        assertThat(cached())
-                .extracting(PreparationTest::folder)
-                .containsOnlyOnce("tests", "limits");
+        assertThat(cached()).extracting(PreparationTest::folder).containsOnlyOnce("tests", "limits");
     }
 
     private Judgement judged(Problem problem) throws InterruptedException {
@@ -121,7 +114,8 @@ class PreparationTest {
 
     private List<Path> cached() throws IOException {
         try (Stream<Path> files = Files.walk(TestedGo.cache(), 2)) {
-            return files.filter(file -> file.getFileName().toString().contains(version)).toList();
+            return files.filter(file -> file.getFileName().toString().contains(version))
+                    .toList();
         }
     }
 }

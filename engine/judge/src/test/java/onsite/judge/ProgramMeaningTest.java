@@ -23,14 +23,10 @@ class ProgramMeaningTest {
         "remove-duplicates-sorted.CE.returns-a-list, COMPILE_ERROR, fit this problem",
         "serialize-and-deserialize-binary-tree.WA.values-stay-strings, WRONG_ANSWER, the string \"8\""
     })
-    void pythonGetsItsVerdictAndItsReason(String name, Verdict verdict, String words)
-            throws IOException {
-        String source =
-                Files.readString(
-                        Path.of("src/test/resources/onsite/judge/regressions", name + ".py.txt"));
+    void pythonGetsItsVerdictAndItsReason(String name, Verdict verdict, String words) throws IOException {
+        String source = Files.readString(Path.of("src/test/resources/onsite/judge/regressions", name + ".py.txt"));
 
-        Judgement judgement =
-                Fixture.judged(name.split("\\.")[0], Language.PYTHON, source, new Scope.Samples());
+        Judgement judgement = Fixture.judged(name.split("\\.")[0], Language.PYTHON, source, new Scope.Samples());
 
         assertThat(judgement.verdict()).isEqualTo(verdict);
         assertThat(message(judgement)).contains(words);
@@ -39,27 +35,23 @@ class ProgramMeaningTest {
     @Test
     @Tag("long")
     void goHasTheRestOfItsStandardLibrary() {
-        Judgement judgement =
-                go("import (\n\t\"encoding/csv\"\n)\nvar _ = csv.NewWriter(os.Stdout)");
+        Judgement judgement = go("import (\n\t\"encoding/csv\"\n)\nvar _ = csv.NewWriter(os.Stdout)");
 
         assertThat(judgement.verdict()).as(message(judgement)).isEqualTo(Verdict.ACCEPTED);
     }
 
     @Test
     void aPackageThatIsRefusedOnPurposeSaysSo() {
-        assertThat(message(go("import \"net/http\"\nvar _ = http.Get")))
-                .contains("net/http on purpose");
+        assertThat(message(go("import \"net/http\"\nvar _ = http.Get"))).contains("net/http on purpose");
     }
 
     @Test
     void aMistakeThatQuotesAFullDiskIsStillAMistake() {
-        assertThat(go("var n int = \"no space left on device\"").verdict())
-                .isEqualTo(Verdict.COMPILE_ERROR);
+        assertThat(go("var n int = \"no space left on device\"").verdict()).isEqualTo(Verdict.COMPILE_ERROR);
     }
 
     private static Judgement go(String head) {
-        String solution =
-                """
+        String solution = """
 
                 func twoSum(nums []int, target int) []int {
                     for i := range nums {

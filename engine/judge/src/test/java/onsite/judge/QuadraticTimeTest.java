@@ -20,9 +20,7 @@ class QuadraticTimeTest {
         ", 2.0, false"
     })
     void onlyClearlyQuadraticGrowthIsRejected(Growth measured, double exponent, boolean rejected) {
-        var growth =
-                new MeasuredComplexity(
-                        Growth.LINEAR, Optional.ofNullable(measured), exponent, List.of());
+        var growth = new MeasuredComplexity(Growth.LINEAR, Optional.ofNullable(measured), exponent, List.of());
 
         assertThat(QuadraticTime.isQuadratic(growth)).isEqualTo(rejected);
     }

@@ -26,13 +26,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class QuickRunsTest {
     private static final Problem PROBLEM = Fixture.problem("two-sum");
-    private static final Progress UNMEASURED =
-            new Progress() {
-                @Override
-                public CompletableFuture<?> abandoned() {
-                    return CompletableFuture.completedFuture(true);
-                }
-            };
+    private static final Progress UNMEASURED = new Progress() {
+        @Override
+        public CompletableFuture<?> abandoned() {
+            return CompletableFuture.completedFuture(true);
+        }
+    };
     private static Judge judge;
 
     /// Sets the references' times, so that Python looks slow and Java starts without its optimizer.
@@ -40,11 +39,8 @@ class QuickRunsTest {
     static void open(@TempDir Path generated) throws IOException {
         Files.createSymbolicLink(
                 generated.resolve("tests"), Fixture.workshop().cache().resolve("tests"));
-        var limits =
-                new CpuLimits(
-                        generated,
-                        language -> Judge.version(Fixture.workshop(), language),
-                        (_, _) -> OptionalLong.empty());
+        var limits = new CpuLimits(
+                generated, language -> Judge.version(Fixture.workshop(), language), (_, _) -> OptionalLong.empty());
         limits.remember(PROBLEM, Language.PYTHON, 200_000); // any more would be measured again
         limits.remember(PROBLEM, Language.JAVA, 1);
         judge = new Judge(Fixture.workshop(), generated);
@@ -79,11 +75,10 @@ class QuickRunsTest {
             })
     void aRunFailsOnTheSameTestWithAndWithoutShortcuts(String mistake) throws Exception {
         Judgement usual = judged(python(mistake));
-        Judgement plain = judge.verdict(PROBLEM, python(mistake), PROBLEM.limits().cpuMax());
+        Judgement plain =
+                judge.verdict(PROBLEM, python(mistake), PROBLEM.limits().cpuMax());
 
-        assertThat(usual.verdict())
-                .isEqualTo(plain.verdict())
-                .isIn(Verdict.WRONG_ANSWER, Verdict.RUN_TIME_ERROR);
+        assertThat(usual.verdict()).isEqualTo(plain.verdict()).isIn(Verdict.WRONG_ANSWER, Verdict.RUN_TIME_ERROR);
         assertThat(usual.failure().orElseThrow().test())
                 .isEqualTo(plain.failure().orElseThrow().test());
     }
@@ -91,22 +86,19 @@ class QuickRunsTest {
     @Test
     void codeRemembersAllEarlierCalls() throws Exception {
         int tests = judged(python("pass")).cases().size();
-        String source =
-                "count = []\n"
-                        + Fixture.TWO_SUM_PYTHON.replace(
-                                "seen = {}",
-                                "seen = {}; count.append(1)\n        if len(count) == "
-                                        + tests
-                                        + ": return [0, 0]");
+        String source = "count = []\n"
+                + Fixture.TWO_SUM_PYTHON.replace(
+                        "seen = {}",
+                        "seen = {}; count.append(1)\n        if len(count) == " + tests + ": return [0, 0]");
 
-        assertThat(judged(Submission.of(PROBLEM.slug(), Language.PYTHON, source)).verdict())
+        assertThat(judged(Submission.of(PROBLEM.slug(), Language.PYTHON, source))
+                        .verdict())
                 .isEqualTo(Verdict.WRONG_ANSWER);
     }
 
     @Test
     void javaThatNeedsTheOptimizerIsAccepted() throws Exception {
-        String source =
-                """
+        String source = """
                 class Solution {
                     static final boolean PLAIN = java.lang.management.ManagementFactory.getRuntimeMXBean()
                             .getInputArguments().contains("-XX:TieredStopAtLevel=1");
@@ -127,11 +119,8 @@ class QuickRunsTest {
     /// A correct solution with one more line. It hides its state where only a test would.
     private static Submission python(String line) {
         Fixture.assumeInstalled(Language.PYTHON);
-        String source =
-                Fixture.TWO_SUM_PYTHON.replace(
-                        "seen = {}",
-                        "seen = {}; calls = vars(sys).setdefault('calls', []); calls.append(1)\n        "
-                                + line);
+        String source = Fixture.TWO_SUM_PYTHON.replace(
+                "seen = {}", "seen = {}; calls = vars(sys).setdefault('calls', []); calls.append(1)\n        " + line);
         return Submission.of(PROBLEM.slug(), Language.PYTHON, source);
     }
 

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /// speed.
 @Tag("slow")
 class StatementsTest {
-    private static final String QUADRATIC =
-            """
+    private static final String QUADRATIC = """
             class Solution:
                 def two_sum(self, nums, target):
                     for i in range(len(nums)):
@@ -36,10 +35,8 @@ class StatementsTest {
 
     private static Judgement judged(String source, Growth stated) throws InterruptedException {
         Submission submission =
-                Submission.of(new Slug("two-sum"), Language.PYTHON, source)
-                        .withStatedTime(Optional.of(stated));
-        return Fixture.judge()
-                .judge(Fixture.problem("two-sum"), submission, new Scope.All(), Progress.NONE);
+                Submission.of(new Slug("two-sum"), Language.PYTHON, source).withStatedTime(Optional.of(stated));
+        return Fixture.judge().judge(Fixture.problem("two-sum"), submission, new Scope.All(), Progress.NONE);
     }
 
     private static Statement statement(Judgement judgement) {
@@ -78,7 +75,8 @@ class StatementsTest {
     void withoutAStatementThereIsNone() {
         Judgement judgement = Fixture.judged("two-sum", Language.PYTHON, Fixture.TWO_SUM_PYTHON);
 
-        assertThat(judgement.complexity().flatMap(MeasuredComplexity::statement)).isEmpty();
+        assertThat(judgement.complexity().flatMap(MeasuredComplexity::statement))
+                .isEmpty();
     }
 
     @Test

@@ -8,10 +8,9 @@ import onsite.workshop.WorkshopSettings;
 /// The Go that these tests are about: the one that the system property `onsite.go` names, or the
 /// newest on the machine.
 final class TestedGo {
-    private static final Optional<Path> NAMED =
-            Optional.ofNullable(System.getProperty("onsite.go"))
-                    .filter(named -> !named.isBlank())
-                    .map(Path::of);
+    private static final Optional<Path> NAMED = Optional.ofNullable(System.getProperty("onsite.go"))
+            .filter(named -> !named.isBlank())
+            .map(Path::of);
 
     private TestedGo() {}
 

@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Imports that are in place without being written change nothing for those who write their own.
 class UsualImportsTest {
     private static Judgement judged(Language language, String source) {
-        return Fixture.judged(
-                "two-sum", language, source, new Scope.Custom(java.util.List.of("[[1,2],3]")));
+        return Fixture.judged("two-sum", language, source, new Scope.Custom(java.util.List.of("[[1,2],3]")));
     }
 
     @ParameterizedTest
@@ -40,8 +39,7 @@ class UsualImportsTest {
 
     @Test
     void ownNamesComeFirstInPython() {
-        String source =
-                """
+        String source = """
                 inf, count = 1, 0
 
                 def gcd(a, b):
@@ -57,8 +55,7 @@ class UsualImportsTest {
 
     @Test
     void ownNamesComeFirstInGo() {
-        String source =
-                """
+        String source = """
                 import str "strings"
 
                 var strings = str.Repeat("a", 1)
@@ -80,10 +77,7 @@ class UsualImportsTest {
 
     /// Each leaves 1 in `one`.
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     '' | m := treemap.NewWithIntComparator(); m.Put(2, 0); m.Put(1, 0); k, _ := m.Min(); one := k.(int)
                     '' | t := redblacktree.New[int, bool](); t.Put(1, true); one := t.Left().Key
                     '' | q := priorityqueue.NewWith(func(a, b int) int { return a - b }); q.Enqueue(1); one, _ := q.Peek()
@@ -93,9 +87,8 @@ class UsualImportsTest {
                     import "github.com/emirpasic/gods/maps/treemap" | one := 1
                     """)
     void goHasGodsWithOrWithoutAnImport(String imports, String statements) {
-        String source =
-                "%s\nfunc twoSum(nums []int, target int) []int { %s; return []int{0, one} }"
-                        .formatted(imports, statements);
+        String source = "%s\nfunc twoSum(nums []int, target int) []int { %s; return []int{0, one} }"
+                .formatted(imports, statements);
 
         Judgement judgement = judged(Language.GO, source);
 
@@ -105,10 +98,7 @@ class UsualImportsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     JAVA | class Solution { int[] twoSum(int[] a, int b) { return new int[] {new AtomicInteger().get(), Pattern.compile("a").flags() + 1}; } }
                     PYTHON | def two_sum(nums, target): return json.loads(f"[{digits[0]}, {min(1, maxsize)}]")
                     """)
@@ -117,10 +107,7 @@ class UsualImportsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     JAVA | import com.google.common.collect.Lists; class Solution { Lists a; } | com.google.common.collect
                     PYTHON | import numpy as np | numpy
                     PYTHON | from scipy.special import comb | scipy
@@ -131,13 +118,10 @@ class UsualImportsTest {
         Judgement judgement = judged(language, source);
 
         assertThat(judgement.verdict()).isEqualTo(Verdict.COMPILE_ERROR);
-        assertThat(judgement.diagnostics())
-                .singleElement()
-                .satisfies(message -> {
-                    assertThat(message.message())
-                            .startsWith("the library " + library + " is missing: Onsite has ");
-                    assertThat(message.line()).isEqualTo(1);
-                });
+        assertThat(judgement.diagnostics()).singleElement().satisfies(message -> {
+            assertThat(message.message()).startsWith("the library " + library + " is missing: Onsite has ");
+            assertThat(message.line()).isEqualTo(1);
+        });
     }
 
     @ParameterizedTest
@@ -151,11 +135,9 @@ class UsualImportsTest {
     void errorsPointAtTheCandidatesLineAndColumn(Language language, String source, int column) {
         Judgement judgement = judged(language, source);
 
-        assertThat(judgement.diagnostics())
-                .singleElement()
-                .satisfies(message -> {
-                    assertThat(message.line()).isEqualTo(1);
-                    assertThat(message.column()).isEqualTo(column);
-                });
+        assertThat(judgement.diagnostics()).singleElement().satisfies(message -> {
+            assertThat(message.line()).isEqualTo(1);
+            assertThat(message.column()).isEqualTo(column);
+        });
     }
 }

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /// Judging for the verdict and nothing else.
 class VerdictsAloneTest {
-    private static final String WRONG =
-            """
+    private static final String WRONG = """
             class Solution:
                 def two_sum(self, nums, target):
                     return [0, 0]
@@ -44,8 +43,6 @@ class VerdictsAloneTest {
 
     private static Judgement verdict(String source) throws InterruptedException {
         return Fixture.judge()
-                .verdict(
-                        Fixture.problem("two-sum"),
-                        Submission.of(new Slug("two-sum"), Language.PYTHON, source));
+                .verdict(Fixture.problem("two-sum"), Submission.of(new Slug("two-sum"), Language.PYTHON, source));
     }
 }

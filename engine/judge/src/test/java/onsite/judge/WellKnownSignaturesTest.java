@@ -38,8 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Nothing below it means that the judge accepts the signature.
 @Tag("long")
 class WellKnownSignaturesTest {
-    private static final Path FILE =
-            Path.of("src/test/resources/onsite/judge/well-known-signatures.txt");
+    private static final Path FILE = Path.of("src/test/resources/onsite/judge/well-known-signatures.txt");
     private static final Catalog CATALOG = Catalog.read(Path.of("../../content"));
     private static OpenLanguages languages;
 
@@ -67,11 +66,10 @@ class WellKnownSignaturesTest {
         var result = new StringBuilder(first);
         for (Language language : Language.values()) {
             misfit(problem, language, template(known, language))
-                    .ifPresent(changes ->
-                            result.append("\n    ")
-                                    .append(language.id())
-                                    .append(": ")
-                                    .append(changes));
+                    .ifPresent(changes -> result.append("\n    ")
+                            .append(language.id())
+                            .append(": ")
+                            .append(changes));
         }
 
         assertThat(result).hasToString(entry);
@@ -85,15 +83,15 @@ class WellKnownSignaturesTest {
             return new Signature.Function(
                     method,
                     method.result() == Type.Nothing.VOID
-                            ? new Signature.Answer.Argument(method.parameters().getFirst().name())
+                            ? new Signature.Answer.Argument(
+                                    method.parameters().getFirst().name())
                             : new Signature.Answer.Returned());
         }
         String constructor = parts.getFirst();
         int parenthesis = constructor.indexOf('(');
         return new Signature.ClassOf(
                 constructor.substring(0, parenthesis),
-                Signature.parseParameters(
-                        constructor.substring(parenthesis + 1, constructor.length() - 1)),
+                Signature.parseParameters(constructor.substring(parenthesis + 1, constructor.length() - 1)),
                 parts.stream().skip(1).map(Method::parse).toList());
     }
 
@@ -101,31 +99,26 @@ class WellKnownSignaturesTest {
         String code = Starters.of(known, language);
         return switch (known) {
             case Signature.Function(Method method, var answer) ->
-                    code.replace(SnakeCase.of(method.name()), method.name());
-            case Signature.ClassOf type ->
-                    code.replace("func New" + type.name(), "func Constructor");
+                code.replace(SnakeCase.of(method.name()), method.name());
+            case Signature.ClassOf type -> code.replace("func New" + type.name(), "func Constructor");
         };
     }
 
-    private static Optional<String> misfit(Problem problem, Language language, String template)
-            throws Exception {
-        Submission submission =
-                KnownSignatures.adapted(problem, Submission.of(problem.slug(), language, template));
+    private static Optional<String> misfit(Problem problem, Language language, String template) throws Exception {
+        Submission submission = KnownSignatures.adapted(problem, Submission.of(problem.slug(), language, template));
         String source = submission.files().firstEntry().getValue();
         if (language == Language.GO) { // without compiling, which would take much longer
             return changes(GoMisfits.of(problem.signature(), new GoDeclarations(source)));
         }
-        Compilation<Program> compilation =
-                languages.get(language).compile(submission, problem.signature());
+        Compilation<Program> compilation = languages.get(language).compile(submission, problem.signature());
         try (Program program = ((Compilation.Done<Program>) compilation).program()) {
-            RunLog log =
-                    new Runner(true)
-                            .run(
-                                    program,
-                                    problem.limits(),
-                                    problem.limits().cpuMax(),
-                                    List.of(problem.examples().getFirst().input()),
-                                    (test, outcome) -> true);
+            RunLog log = new Runner(true)
+                    .run(
+                            program,
+                            problem.limits(),
+                            problem.limits().cpuMax(),
+                            List.of(problem.examples().getFirst().input()),
+                            (test, outcome) -> true);
             return changes(log.unloadable().map(RunLog.Unloadable::message));
         }
     }

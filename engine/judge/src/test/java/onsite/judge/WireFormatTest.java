@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class WireFormatTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String TYPES =
-            """
+    private static final String TYPES = """
             int long double boolean string int[] long[] double[] boolean[] string[] int[][] long[][][]
             list<int> list<long> list<double> list<boolean> list<list<string>> list<int[]> list<int>[]
             ListNode TreeNode GraphNode RandomNode ListNode[] list<TreeNode>
@@ -78,22 +77,14 @@ class WireFormatTest {
     @ParameterizedTest
     @EnumSource
     void aTreeReachesEachNodeOnce(Language language) throws Exception {
-        String source =
-                switch (language) {
-                    case JAVA ->
-                            "class Solution { TreeNode f(TreeNode t) { t.right = t.val > 0 ? t.left : t; return t; } }";
-                    case PYTHON -> "def f(t):\n t.right = t.left if t.val > 0 else t\n return t";
-                    case GO ->
-                            "func f(t *TreeNode) *TreeNode { t.Right = t; if t.Val > 0 { t.Right = t.Left }; return t }";
-                };
+        String source = switch (language) {
+            case JAVA -> "class Solution { TreeNode f(TreeNode t) { t.right = t.val > 0 ? t.left : t; return t; } }";
+            case PYTHON -> "def f(t):\n t.right = t.left if t.val > 0 else t\n return t";
+            case GO -> "func f(t *TreeNode) *TreeNode { t.Right = t; if t.Val > 0 { t.Right = t.Left }; return t }";
+        };
         var signature = function("f(t: TreeNode) -> TreeNode", "return");
 
-        assertThat(
-                        answers(
-                                language,
-                                signature,
-                                source,
-                                List.of("[[1,2]]", "[[0]]", "[[1,null,2]]")))
+        assertThat(answers(language, signature, source, List.of("[[1,2]]", "[[0]]", "[[1,null,2]]")))
                 .containsExactly(
                         "the answer is no tree: the node with value 2 can be reached in two ways",
                         "the answer is no tree: the node with value 0 can be reached in two ways",
@@ -103,10 +94,8 @@ class WireFormatTest {
     @ParameterizedTest
     @EnumSource
     void aCopyIsANewListThatEndsAndLeavesTheOriginalAlone(Language language) throws Exception {
-        String source =
-                switch (language) {
-                    case JAVA ->
-                            """
+        String source = switch (language) {
+            case JAVA -> """
                             class Solution { RandomNode f(RandomNode n) {
                                 var c = new RandomNode(n.val);
                                 if (n.val == 1) c.random = n;
@@ -116,8 +105,7 @@ class WireFormatTest {
                                 return c;
                             } }
                             """;
-                    case PYTHON ->
-                            """
+            case PYTHON -> """
                             def f(n):
                                 c = RandomNode(n.val)
                                 if n.val == 1: c.random = n
@@ -126,8 +114,7 @@ class WireFormatTest {
                                 if n.val == 4: c.random = RandomNode(9)
                                 return c
                             """;
-                    case GO ->
-                            """
+            case GO -> """
                             func f(n *RandomNode) *RandomNode {
                                 c := &RandomNode{Val: n.Val}
                                 if n.Val == 1 { c.Random = n }
@@ -137,9 +124,10 @@ class WireFormatTest {
                                 return c
                             }
                             """;
-                };
+        };
         var signature = function("f(n: RandomNode) -> RandomNode", "copy of n");
-        var inputs = IntStream.rangeClosed(1, 5).mapToObj("[[[%d,null]]]"::formatted).toList();
+        var inputs =
+                IntStream.rangeClosed(1, 5).mapToObj("[[[%d,null]]]"::formatted).toList();
 
         assertThat(answers(language, signature, source, inputs))
                 .containsExactly(
@@ -153,16 +141,15 @@ class WireFormatTest {
     @ParameterizedTest
     @EnumSource
     void aNodeIsTheTreesOwnIfTheTreeHasItsValue(Language language) throws Exception {
-        String source =
-                switch (language) {
-                    case JAVA ->
-                            "class Solution { TreeNode f(TreeNode t, TreeNode p) { return p == t.left ? t : p; } }";
-                    case PYTHON -> "def f(t, p): return t if p is t.left else p";
-                    case GO ->
-                            "func f(t, p *TreeNode) *TreeNode { if p == t.Left { return t }; return p }";
-                };
+        String source = switch (language) {
+            case JAVA -> "class Solution { TreeNode f(TreeNode t, TreeNode p) { return p == t.left ? t : p; } }";
+            case PYTHON -> "def f(t, p): return t if p is t.left else p";
+            case GO -> "func f(t, p *TreeNode) *TreeNode { if p == t.Left { return t }; return p }";
+        };
         var signature = function("f(t: TreeNode, p: TreeNode) -> TreeNode", "node of t");
-        var inputs = Stream.of(2, 3, 4, 9).map("[[1,2,3,null,null,4],[%d]]"::formatted).toList();
+        var inputs = Stream.of(2, 3, 4, 9)
+                .map("[[1,2,3,null,null,4],[%d]]"::formatted)
+                .toList();
 
         assertThat(answers(language, signature, source, inputs))
                 .containsExactly("[1,2,3,null,null,4]", "[3,4]", "[4]", "[9]");
@@ -171,12 +158,11 @@ class WireFormatTest {
     @ParameterizedTest
     @EnumSource
     void aPrefixFitsIntoItsArray(Language language) throws Exception {
-        String source =
-                switch (language) {
-                    case JAVA -> "class Solution { int f(int[] a) { return a[0]; } }";
-                    case PYTHON -> "def f(a): return a[0]";
-                    case GO -> "func f(a []int) int { return a[0] }";
-                };
+        String source = switch (language) {
+            case JAVA -> "class Solution { int f(int[] a) { return a[0]; } }";
+            case PYTHON -> "def f(a): return a[0]";
+            case GO -> "func f(a []int) int { return a[0] }";
+        };
         var inputs = Stream.of(-1, 0, 1, 2, 3).map("[[%d,7]]"::formatted).toList();
 
         assertThat(answers(language, function("f(a: int[]) -> int", "a[:return]"), source, inputs))
@@ -191,15 +177,12 @@ class WireFormatTest {
     @ParameterizedTest
     @EnumSource
     void aRoundTripPassesOnMoreThanStrings(Language language) throws Exception {
-        String source =
-                switch (language) {
-                    case JAVA ->
-                            "class Solution { long[] f(long a) { return new long[] {1, a}; } long g(long[] b) { return b[1]; } }";
-                    case PYTHON ->
-                            "class Solution:\n def f(self, a): return [1, a]\n def g(self, b): return b[1]";
-                    case GO ->
-                            "func f(a int64) []int64 { return []int64{1, a} }\nfunc g(b []int64) int64 { return b[1] }";
-                };
+        String source = switch (language) {
+            case JAVA ->
+                "class Solution { long[] f(long a) { return new long[] {1, a}; } long g(long[] b) { return b[1]; } }";
+            case PYTHON -> "class Solution:\n def f(self, a): return [1, a]\n def g(self, b): return b[1]";
+            case GO -> "func f(a int64) []int64 { return []int64{1, a} }\nfunc g(b []int64) int64 { return b[1] }";
+        };
         var signature = function("f(a: long) -> long[]", "g(b: long[]) -> long");
 
         assertThat(answers(language, signature, source, List.of("[0]", "[9223372036854775807]")))
@@ -211,78 +194,59 @@ class WireFormatTest {
         String code = Starters.of(new Signature.ClassOf("Echo", List.of(), echoes), language);
         return switch (language) {
             case JAVA ->
-                    code.replaceAll("return .*", "return x;")
-                            .replace(
-                                    "class Echo {",
-                                    "class Echo { int n; void add(int a, int b) { n += a - b; } int sum() { return n; }");
+                code.replaceAll("return .*", "return x;")
+                        .replace(
+                                "class Echo {",
+                                "class Echo { int n; void add(int a, int b) { n += a - b; } int sum() { return n; }");
             case PYTHON ->
-                    code.replaceAll("(-> .*\n +)pass", "$1return x")
-                            + "    def add(self, a, b): self.n = a - b\n    def sum(self): return self.n";
+                code.replaceAll("(-> .*\n +)pass", "$1return x")
+                        + "    def add(self, a, b): self.n = a - b\n    def sum(self): return self.n";
             case GO ->
-                    code.replaceAll("package .*", "")
-                                    .replaceAll("return [^&].*", "return x")
-                                    .replace("struct {", "struct { n int")
-                            + "func (e *Echo) Add(a int, b int) { e.n += a - b }\nfunc (e *Echo) Sum() int { return e.n }";
+                code.replaceAll("package .*", "")
+                                .replaceAll("return [^&].*", "return x")
+                                .replace("struct {", "struct { n int")
+                        + "func (e *Echo) Add(a int, b int) { e.n += a - b }\nfunc (e *Echo) Sum() int { return e.n }";
         };
     }
 
     private Object value(Type type) {
         int size = random.nextInt(5);
         return switch (type) {
-            case Type.Scalar.INT ->
-                    pick(List.of(Integer.MIN_VALUE, Integer.MAX_VALUE, 0, -1, random.nextInt()));
-            case Type.Scalar.LONG ->
-                    pick(List.of(Long.MIN_VALUE, Long.MAX_VALUE, -1L, random.nextLong()));
-            case Type.Scalar.DOUBLE ->
-                    pick(List.of(Double.MIN_VALUE, -Double.MAX_VALUE, 2.0, random.nextGaussian()));
+            case Type.Scalar.INT -> pick(List.of(Integer.MIN_VALUE, Integer.MAX_VALUE, 0, -1, random.nextInt()));
+            case Type.Scalar.LONG -> pick(List.of(Long.MIN_VALUE, Long.MAX_VALUE, -1L, random.nextLong()));
+            case Type.Scalar.DOUBLE -> pick(List.of(Double.MIN_VALUE, -Double.MAX_VALUE, 2.0, random.nextGaussian()));
             case Type.Scalar.BOOLEAN -> random.nextBoolean();
             case Type.Scalar.STRING ->
-                    String.join(
-                            "",
-                            Stream.generate(() ->
-                                            pick(
-                                                    List.of(
-                                                            "a",
-                                                            "é",
-                                                            "語",
-                                                            "😀",
-                                                            "\"",
-                                                            "\\",
-                                                            "\n",
-                                                            "\0",
-                                                            " ",
-                                                            "{\"ListNode\":[")))
-                                    .limit(size)
-                                    .toList());
+                String.join(
+                        "",
+                        Stream.generate(() -> pick(
+                                        List.of("a", "é", "語", "😀", "\"", "\\", "\n", "\0", " ", "{\"ListNode\":[")))
+                                .limit(size)
+                                .toList());
             case Type.ArrayOf(Type element) -> values(element, size);
             case Type.ListOf(Type element) -> values(element, size);
             case Type.Linked.LIST_NODE ->
-                    size == 0 || random.nextBoolean()
-                            ? values(Type.Scalar.INT, size)
-                            : JSON.createObjectNode()
-                                    .put("cycle", random.nextInt(size))
-                                    .putPOJO("values", values(Type.Scalar.INT, size));
+                size == 0 || random.nextBoolean()
+                        ? values(Type.Scalar.INT, size)
+                        : JSON.createObjectNode()
+                                .put("cycle", random.nextInt(size))
+                                .putPOJO("values", values(Type.Scalar.INT, size));
             case Type.Linked.TREE_NODE -> // each gap follows a node, so every entry has a parent
-                    IntStream.range(0, 2 * size)
-                            .boxed()
-                            .flatMap(i ->
-                                    i > 0 && random.nextBoolean()
-                                            ? Stream.of(JSON.nullNode(), value(Type.Scalar.INT))
-                                            : Stream.of(value(Type.Scalar.INT)))
-                            .toList();
+                IntStream.range(0, 2 * size)
+                        .boxed()
+                        .flatMap(i -> i > 0 && random.nextBoolean()
+                                ? Stream.of(JSON.nullNode(), value(Type.Scalar.INT))
+                                : Stream.of(value(Type.Scalar.INT)))
+                        .toList();
             case Type.Linked.GRAPH_NODE -> // the ring keeps it connected
-                    IntStream.range(0, size)
-                            .mapToObj(i -> List.of(random.nextInt(size), (i + 1) % size))
-                            .toList();
+                IntStream.range(0, size)
+                        .mapToObj(i -> List.of(random.nextInt(size), (i + 1) % size))
+                        .toList();
             case Type.Linked.RANDOM_NODE ->
-                    Stream.generate(() ->
-                                    Arrays.asList(
-                                            value(Type.Scalar.INT),
-                                            random.nextBoolean()
-                                                    ? JSON.nullNode()
-                                                    : random.nextInt(size)))
-                            .limit(size)
-                            .toList();
+                Stream.generate(() -> Arrays.asList(
+                                value(Type.Scalar.INT), random.nextBoolean() ? JSON.nullNode() : random.nextInt(size)))
+                        .limit(size)
+                        .toList();
             case Type.Nothing _ -> throw new IllegalArgumentException("void has no values");
         };
     }
@@ -307,8 +271,7 @@ class WireFormatTest {
     }
 
     /// For each input, the answer's JSON or what's wrong with its shape.
-    private static List<String> answers(
-            Language language, Signature signature, String source, List<String> inputs)
+    private static List<String> answers(Language language, Signature signature, String source, List<String> inputs)
             throws Exception {
         Fixture.assumeInstalled(language);
         String head = language == Language.GO ? "package solution\n" : "";
@@ -318,22 +281,14 @@ class WireFormatTest {
             throw new AssertionError(compilation);
         }
         try (Program program = done.program()) {
-            RunLog log =
-                    new Runner(true)
-                            .run(
-                                    program,
-                                    Limits.DEFAULT,
-                                    Limits.DEFAULT.cpuMax(),
-                                    inputs,
-                                    (_, _) -> true);
+            RunLog log = new Runner(true).run(program, Limits.DEFAULT, Limits.DEFAULT.cpuMax(), inputs, (_, _) -> true);
             assertThat(log.ending()).as("%s", log).isEqualTo(RunLog.Ending.COMPLETE);
             return log.outcomes().stream()
-                    .map(outcome ->
-                            switch (outcome) {
-                                case RunLog.Answered answered -> answered.json();
-                                case RunLog.Misshapen misshapen -> misshapen.message();
-                                case RunLog.Threw threw -> threw.toString();
-                            })
+                    .map(outcome -> switch (outcome) {
+                        case RunLog.Answered answered -> answered.json();
+                        case RunLog.Misshapen misshapen -> misshapen.message();
+                        case RunLog.Threw threw -> threw.toString();
+                    })
                     .toList();
         }
     }

@@ -11,8 +11,7 @@ import onsite.exercise.Verdict;
 /// The comma-separated words behind `@EXPECTED_RESULTS@` in a submission, as DOMjudge and Kattis
 /// write them.
 final class Annotation {
-    private static final Pattern LINE =
-            Pattern.compile("@EXPECTED_RESULTS@:?[ \\t]*([A-Za-z_,\\- \\t]+)");
+    private static final Pattern LINE = Pattern.compile("@EXPECTED_RESULTS@:?[ \\t]*([A-Za-z_,\\- \\t]+)");
 
     private Annotation() {}
 
@@ -31,12 +30,7 @@ final class Annotation {
                 }
                 Optional<Verdict> verdict = named(name);
                 if (verdict.isEmpty()) {
-                    findings.fault(
-                            file,
-                            0,
-                            "@EXPECTED_RESULTS@ names '"
-                                    + word.strip()
-                                    + "', which isn't a verdict");
+                    findings.fault(file, 0, "@EXPECTED_RESULTS@ names '" + word.strip() + "', which isn't a verdict");
                 }
                 verdict.ifPresent(verdicts::add);
             }
@@ -50,12 +44,9 @@ final class Annotation {
                     case "CORRECT", "ACCEPTED", "AC", "YES" -> Verdict.ACCEPTED;
                     case "WRONG_ANSWER", "WA", "NO_OUTPUT" -> Verdict.WRONG_ANSWER;
                     case "TIMELIMIT", "TIME_LIMIT_EXCEEDED", "TLE" -> Verdict.TIME_LIMIT_EXCEEDED;
-                    case "RUN_ERROR", "RUN_TIME_ERROR", "RUNTIME_ERROR", "RTE" ->
-                            Verdict.RUN_TIME_ERROR;
-                    case "OUTPUT_LIMIT", "OUTPUT_LIMIT_EXCEEDED", "OLE" ->
-                            Verdict.OUTPUT_LIMIT_EXCEEDED;
-                    case "MEMORY_LIMIT", "MEMORY_LIMIT_EXCEEDED", "MLE" ->
-                            Verdict.MEMORY_LIMIT_EXCEEDED;
+                    case "RUN_ERROR", "RUN_TIME_ERROR", "RUNTIME_ERROR", "RTE" -> Verdict.RUN_TIME_ERROR;
+                    case "OUTPUT_LIMIT", "OUTPUT_LIMIT_EXCEEDED", "OLE" -> Verdict.OUTPUT_LIMIT_EXCEEDED;
+                    case "MEMORY_LIMIT", "MEMORY_LIMIT_EXCEEDED", "MLE" -> Verdict.MEMORY_LIMIT_EXCEEDED;
                     case "COMPILER_ERROR", "COMPILE_ERROR", "CE" -> Verdict.COMPILE_ERROR;
                     default -> null;
                 });

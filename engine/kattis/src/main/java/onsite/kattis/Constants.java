@@ -26,10 +26,9 @@ record Constants(Map<String, String> values) {
             String value = values.getOrDefault(matcher.group(1), matcher.group());
             matcher.appendReplacement(replaced, Matcher.quoteReplacement(value));
             if (replaced.length() > CHARACTERS_MAX) {
-                throw new Unusable(
-                        "constants make a file longer than "
-                                + (CHARACTERS_MAX >> 20)
-                                + " million characters: use fewer or shorter ones");
+                throw new Unusable("constants make a file longer than "
+                        + (CHARACTERS_MAX >> 20)
+                        + " million characters: use fewer or shorter ones");
             }
         }
         return matcher.appendTail(replaced).toString();

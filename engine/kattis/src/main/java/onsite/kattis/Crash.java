@@ -15,9 +15,7 @@ import onsite.workshop.run.StandardRun;
 /// @param line of the submission; empty where its trace names none
 record Crash(Verdict verdict, String message, Optional<Integer> line) {
     private static final Pattern JAVA =
-            Pattern.compile(
-                    "^\\s+at (?!java\\.|jdk\\.)[^/\\n]*\\(\\w+\\.java:(\\d+)\\)",
-                    Pattern.MULTILINE);
+            Pattern.compile("^\\s+at (?!java\\.|jdk\\.)[^/\\n]*\\(\\w+\\.java:(\\d+)\\)", Pattern.MULTILINE);
     private static final Pattern PYTHON =
             Pattern.compile("File \"[^\"]*/(?:program|python\\d+)/[^\"/]+\", line (\\d+)");
     private static final Pattern GO = Pattern.compile("src/[\\w.-]+\\.go:(\\d+)");
@@ -30,21 +28,15 @@ record Crash(Verdict verdict, String message, Optional<Integer> line) {
             case COMPLETE -> tooSlow(run, allowance);
             case CPU, FAILED -> Optional.of(slow(allowance.cpu()));
             case WALL ->
-                    Optional.of(
-                            new Crash(
-                                    Verdict.TIME_LIMIT_EXCEEDED,
-                                    "it had not ended after "
-                                            + shown(allowance.wall())
-                                            + ", most of which it waited",
-                                    Optional.empty()));
+                Optional.of(new Crash(
+                        Verdict.TIME_LIMIT_EXCEEDED,
+                        "it had not ended after " + shown(allowance.wall()) + ", most of which it waited",
+                        Optional.empty()));
             case OUTPUT, ANSWERS ->
-                    Optional.of(
-                            new Crash(
-                                    Verdict.OUTPUT_LIMIT_EXCEEDED,
-                                    "it wrote more than "
-                                            + (allowance.outputBytes() >> 20)
-                                            + " MiB",
-                                    Optional.empty()));
+                Optional.of(new Crash(
+                        Verdict.OUTPUT_LIMIT_EXCEEDED,
+                        "it wrote more than " + (allowance.outputBytes() >> 20) + " MiB",
+                        Optional.empty()));
             case MEMORY -> Optional.of(tooLarge(allowance));
             case DIED -> Optional.of(died(run, allowance, language));
         };
@@ -63,9 +55,7 @@ record Crash(Verdict verdict, String message, Optional<Integer> line) {
 
     private static Crash slow(Duration limit) {
         return new Crash(
-                Verdict.TIME_LIMIT_EXCEEDED,
-                "it used more than " + shown(limit) + " of CPU time",
-                Optional.empty());
+                Verdict.TIME_LIMIT_EXCEEDED, "it used more than " + shown(limit) + " of CPU time", Optional.empty());
     }
 
     private static Crash tooLarge(Allowance allowance) {
@@ -80,12 +70,10 @@ record Crash(Verdict verdict, String message, Optional<Integer> line) {
         if (run.exit().outOfMemory() || OUT_OF_MEMORY.stream().anyMatch(said::contains)) {
             return tooLarge(allowance);
         }
-        String how =
-                run.exit().signalled()
-                        ? "it was ended by signal " + run.exit().signal()
-                        : "it ended with status " + run.exit().status();
-        return new Crash(
-                Verdict.RUN_TIME_ERROR, how + reason(said, language), line(said, language));
+        String how = run.exit().signalled()
+                ? "it was ended by signal " + run.exit().signal()
+                : "it ended with status " + run.exit().status();
+        return new Crash(Verdict.RUN_TIME_ERROR, how + reason(said, language), line(said, language));
     }
 
     private static String reason(String said, Language language) {
@@ -94,32 +82,28 @@ record Crash(Verdict verdict, String message, Optional<Integer> line) {
         if (lines.isEmpty()) {
             return "";
         }
-        String telling =
-                switch (language) {
-                    case PYTHON -> lines.getLast();
-                    case JAVA ->
-                            lines.stream()
-                                    .filter(line -> line.startsWith("Exception in thread"))
-                                    .findFirst()
-                                    .orElse(lines.getFirst());
-                    case GO ->
-                            lines.stream()
-                                    .filter(line ->
-                                            line.startsWith("panic:")
-                                                    || line.startsWith("fatal error:"))
-                                    .findFirst()
-                                    .orElse(lines.getFirst());
-                };
+        String telling = switch (language) {
+            case PYTHON -> lines.getLast();
+            case JAVA ->
+                lines.stream()
+                        .filter(line -> line.startsWith("Exception in thread"))
+                        .findFirst()
+                        .orElse(lines.getFirst());
+            case GO ->
+                lines.stream()
+                        .filter(line -> line.startsWith("panic:") || line.startsWith("fatal error:"))
+                        .findFirst()
+                        .orElse(lines.getFirst());
+        };
         return ": " + (telling.length() <= 300 ? telling : telling.substring(0, 300) + "…");
     }
 
     private static Optional<Integer> line(String said, Language language) {
-        Matcher matcher =
-                switch (language) {
-                    case JAVA -> JAVA.matcher(said);
-                    case PYTHON -> PYTHON.matcher(said);
-                    case GO -> GO.matcher(said);
-                };
+        Matcher matcher = switch (language) {
+            case JAVA -> JAVA.matcher(said);
+            case PYTHON -> PYTHON.matcher(said);
+            case GO -> GO.matcher(said);
+        };
         Optional<Integer> line = Optional.empty();
         while (matcher.find() && (line.isEmpty() || language == Language.PYTHON)) {
             String digits = matcher.group(1);

@@ -10,8 +10,7 @@ import onsite.workshop.run.Captured;
 ///
 /// @param absolute negative where no such tolerance is set
 /// @param relative likewise
-record DefaultValidator(
-        boolean caseSensitive, boolean spaceSensitive, double absolute, double relative) {
+record DefaultValidator(boolean caseSensitive, boolean spaceSensitive, double absolute, double relative) {
     private static final int SHOWN_MAX = 60;
 
     /// @throws Unusable for a flag that it does not have
@@ -39,13 +38,10 @@ record DefaultValidator(
                 throw new Unusable(flag + " is given twice to the default validator");
             }
         }
-        boolean both =
-                seen.contains("float_tolerance")
-                        && (seen.contains("float_absolute_tolerance")
-                                || seen.contains("float_relative_tolerance"));
+        boolean both = seen.contains("float_tolerance")
+                && (seen.contains("float_absolute_tolerance") || seen.contains("float_relative_tolerance"));
         if (both && !format.isLegacy()) {
-            throw new Unusable(
-                    "float_tolerance stands beside another tolerance of the default validator");
+            throw new Unusable("float_tolerance stands beside another tolerance of the default validator");
         }
         return new DefaultValidator(caseSensitive, spaceSensitive, absolute, relative);
     }
@@ -53,12 +49,10 @@ record DefaultValidator(
     private static double tolerance(List<String> flags, int index) throws Unusable {
         String text = index < flags.size() ? flags.get(index) : "";
         Optional<Double> number = Numbers.parse(text).filter(n -> n >= 0);
-        return number.orElseThrow(() ->
-                new Unusable(
-                        flags.get(index - 1)
-                                + " is followed by '"
-                                + text
-                                + "' where a number that is not negative is expected"));
+        return number.orElseThrow(() -> new Unusable(flags.get(index - 1)
+                + " is followed by '"
+                + text
+                + "' where a number that is not negative is expected"));
     }
 
     /// Why the output is wrong; empty if it is right.
@@ -90,18 +84,14 @@ record DefaultValidator(
         }
     }
 
-    private static Optional<String> ending(
-            Words ours, Optional<String> word, Optional<String> expected) {
+    private static Optional<String> ending(Words ours, Optional<String> word, Optional<String> expected) {
         if (word.isEmpty() && expected.isEmpty()) {
             return Optional.empty();
         }
         return at(
                 ours.line(),
                 word.map(text -> "there is more output than expected, from '" + cut(text) + "'")
-                        .orElseGet(() ->
-                                "the output ends where '"
-                                        + cut(expected.orElseThrow())
-                                        + "' is expected"));
+                        .orElseGet(() -> "the output ends where '" + cut(expected.orElseThrow()) + "' is expected"));
     }
 
     private static Optional<String> at(int line, String sentence) {
@@ -121,26 +111,23 @@ record DefaultValidator(
     private Optional<String> difference(String word, String expected) {
         boolean tolerant = absolute >= 0 || relative >= 0;
         Optional<Double> number = tolerant ? Numbers.parse(expected) : Optional.empty();
-        boolean same =
-                word.equals(expected)
-                        || (number.isPresent()
-                                ? Numbers.parse(word).filter(n -> near(n, number.get())).isPresent()
-                                : !caseSensitive && lower(word).equals(lower(expected)));
+        boolean same = word.equals(expected)
+                || (number.isPresent()
+                        ? Numbers.parse(word).filter(n -> near(n, number.get())).isPresent()
+                        : !caseSensitive && lower(word).equals(lower(expected)));
         return same
                 ? Optional.empty()
-                : Optional.of(
-                        "'"
-                                + cut(word)
-                                + "' where '"
-                                + cut(expected)
-                                + "' is expected"
-                                + (number.isPresent() ? tolerances() : ""));
+                : Optional.of("'"
+                        + cut(word)
+                        + "' where '"
+                        + cut(expected)
+                        + "' is expected"
+                        + (number.isPresent() ? tolerances() : ""));
     }
 
     private boolean near(double number, double expected) {
         double distance = Math.abs(number - expected);
-        return absolute >= 0 && distance <= absolute
-                || relative >= 0 && distance <= relative * Math.abs(expected);
+        return absolute >= 0 && distance <= absolute || relative >= 0 && distance <= relative * Math.abs(expected);
     }
 
     private String tolerances() {
@@ -173,10 +160,8 @@ record DefaultValidator(
     }
 
     private static String cut(String word) {
-        String text =
-                new String(
-                        word.getBytes(java.nio.charset.StandardCharsets.ISO_8859_1),
-                        java.nio.charset.StandardCharsets.UTF_8);
+        String text = new String(
+                word.getBytes(java.nio.charset.StandardCharsets.ISO_8859_1), java.nio.charset.StandardCharsets.UTF_8);
         return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "…";
     }
 
@@ -184,12 +169,11 @@ record DefaultValidator(
         return space.isEmpty()
                 ? "nothing"
                 : "'"
-                        + cut(
-                                space.replace("\n", "\\n")
-                                        .replace("\t", "\\t")
-                                        .replace("\r", "\\r")
-                                        .replace("\u000b", "\\v")
-                                        .replace("\f", "\\f"))
+                        + cut(space.replace("\n", "\\n")
+                                .replace("\t", "\\t")
+                                .replace("\r", "\\r")
+                                .replace("\u000b", "\\v")
+                                .replace("\f", "\\f"))
                         + "'";
     }
 

@@ -21,13 +21,8 @@ record Expectation(
         Optional<String> message) {
 
     /// All that the format distinguishes.
-    static final Set<Verdict> ANY =
-            Set.copyOf(
-                    EnumSet.of(
-                            Verdict.ACCEPTED,
-                            Verdict.WRONG_ANSWER,
-                            Verdict.TIME_LIMIT_EXCEEDED,
-                            Verdict.RUN_TIME_ERROR));
+    static final Set<Verdict> ANY = Set.copyOf(
+            EnumSet.of(Verdict.ACCEPTED, Verdict.WRONG_ANSWER, Verdict.TIME_LIMIT_EXCEEDED, Verdict.RUN_TIME_ERROR));
 
     /// @param to inclusive
     record Range(double from, double to) {}
@@ -38,8 +33,7 @@ record Expectation(
     }
 
     static Expectation of(Set<Verdict> permitted, Set<Verdict> required) {
-        return new Expectation(
-                Optional.empty(), permitted, required, Optional.empty(), Optional.empty());
+        return new Expectation(Optional.empty(), permitted, required, Optional.empty(), Optional.empty());
     }
 
     /// Whether no test at all may be too slow.
@@ -49,21 +43,14 @@ record Expectation(
 
     /// For people.
     static String shown(Set<Verdict> verdicts) {
-        return new TreeSet<>(verdicts)
-                .stream().map(Verdict::label).collect(Collectors.joining(" or "));
+        return new TreeSet<>(verdicts).stream().map(Verdict::label).collect(Collectors.joining(" or "));
     }
 
     /// In the format's words: a run that was ended for its memory or its output has crashed.
     static Verdict coarse(Verdict verdict) {
         return switch (verdict) {
             case MEMORY_LIMIT_EXCEEDED, OUTPUT_LIMIT_EXCEEDED -> Verdict.RUN_TIME_ERROR;
-            case ACCEPTED,
-                    WRONG_ANSWER,
-                    TIME_LIMIT_EXCEEDED,
-                    RUN_TIME_ERROR,
-                    COMPILE_ERROR,
-                    JUDGE_ERROR ->
-                    verdict;
+            case ACCEPTED, WRONG_ANSWER, TIME_LIMIT_EXCEEDED, RUN_TIME_ERROR, COMPILE_ERROR, JUDGE_ERROR -> verdict;
         };
     }
 }

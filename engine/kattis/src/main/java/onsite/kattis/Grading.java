@@ -21,15 +21,7 @@ sealed interface Grading {
             Range range)
             implements Grading {
         static final Flags DEFAULT =
-                new Flags(
-                        true,
-                        VerdictMode.WORST_ERROR,
-                        ScoreMode.SUM,
-                        false,
-                        false,
-                        1,
-                        0,
-                        Range.ANY);
+                new Flags(true, VerdictMode.WORST_ERROR, ScoreMode.SUM, false, false, 1, 0, Range.ANY);
     }
 
     /// @param to inclusive
@@ -64,8 +56,7 @@ sealed interface Grading {
     ///   does not say it
     /// @param testMaxScore of a test that lies in the group itself
     /// @param requires groups, by name, without whose passing this one is not run
-    record Points(
-            Aggregation aggregation, double maxScore, double testMaxScore, List<String> requires)
+    record Points(Aggregation aggregation, double maxScore, double testMaxScore, List<String> requires)
             implements Grading {
         /// Where only verdicts count.
         static final Points NONE = new Points(Aggregation.PASS_FAIL, 0, 0, List.of());

@@ -7,8 +7,7 @@ import onsite.catalog.yaml.YamlValue;
 
 /// Reads how a group of tests is graded.
 final class GradingFile {
-    private static final Set<String> POINTS_KEYS =
-            Set.of("max_score", "score_aggregation", "require_pass", "scoring");
+    private static final Set<String> POINTS_KEYS = Set.of("max_score", "score_aggregation", "require_pass", "scoring");
 
     private GradingFile() {}
 
@@ -23,19 +22,15 @@ final class GradingFile {
             mode = new Modes(Grading.Flags.DEFAULT);
             for (String flag : Metadata.words(yaml.text("grader_flags").orElse(""))) {
                 if (!mode.take(flag)) {
-                    findings.block(
-                            yaml.file(), 0, "grader_flags has '" + flag + "', which is not known");
+                    findings.block(yaml.file(), 0, "grader_flags has '" + flag + "', which is not known");
                 }
             }
         }
         if (mode.ignoresSample && !yaml.file().equals("data/testdata.yaml")) {
-            findings.fault(
-                    yaml.file(), 0, "ignore_sample has an effect in data/testdata.yaml only");
+            findings.fault(yaml.file(), 0, "ignore_sample has an effect in data/testdata.yaml only");
         }
         boolean stops =
-                yaml.text("on_reject")
-                        .map(word -> !word.equals("continue"))
-                        .orElse(inherited.stopsAtFailure());
+                yaml.text("on_reject").map(word -> !word.equals("continue")).orElse(inherited.stopsAtFailure());
         return new Grading.Flags(
                 stops,
                 mode.verdict,
@@ -59,10 +54,9 @@ final class GradingFile {
         if (!yaml.has("range")) {
             return yaml.values().isEmpty() ? inherited.range() : Grading.Range.ANY;
         }
-        List<Double> bounds =
-                Metadata.words(yaml.text("range").orElse("")).stream()
-                        .flatMap(word -> bound(word).stream())
-                        .toList();
+        List<Double> bounds = Metadata.words(yaml.text("range").orElse("")).stream()
+                .flatMap(word -> bound(word).stream())
+                .toList();
         if (bounds.size() != 2 || bounds.getFirst() > bounds.getLast()) {
             findings.block(
                     yaml.file(),
@@ -115,38 +109,30 @@ final class GradingFile {
 
     /// For the samples, and for problems without scores.
     static Grading.Points unscored(Yaml yaml, String why, Findings findings) {
-        yaml.values()
-                .forEach((key, value) -> {
-                    if (POINTS_KEYS.contains(key)) {
-                        findings.fault(value, yaml.file(), key + " has no effect here: " + why);
-                    }
-                });
+        yaml.values().forEach((key, value) -> {
+            if (POINTS_KEYS.contains(key)) {
+                findings.fault(value, yaml.file(), key + " has no effect here: " + why);
+            }
+        });
         return Grading.Points.NONE;
     }
 
     /// Not yet with the points of tests, nor with those that are not stated.
     ///
     /// @param secret whether this is the group `secret` itself
-    static Grading.Points points(
-            Yaml yaml, FormatVersion format, boolean secret, Findings findings) {
+    static Grading.Points points(Yaml yaml, FormatVersion format, boolean secret, Findings findings) {
         boolean draft = format == FormatVersion.DRAFT_2023_07;
         Yaml from = draft ? yaml.mapping("scoring") : yaml;
-        String word =
-                from.text(draft ? "aggregation" : "score_aggregation")
-                        .orElse(secret ? "sum" : "pass-fail");
-        Grading.Aggregation aggregation =
-                switch (word) {
-                    case "pass-fail" -> Grading.Aggregation.PASS_FAIL;
-                    case "min" -> Grading.Aggregation.MIN;
-                    case "sum" -> Grading.Aggregation.SUM;
-                    default -> {
-                        findings.block(
-                                yaml.file(),
-                                0,
-                                "'" + word + "' is no aggregation: write pass-fail, sum or min");
-                        yield Grading.Aggregation.SUM;
-                    }
-                };
+        String word = from.text(draft ? "aggregation" : "score_aggregation").orElse(secret ? "sum" : "pass-fail");
+        Grading.Aggregation aggregation = switch (word) {
+            case "pass-fail" -> Grading.Aggregation.PASS_FAIL;
+            case "min" -> Grading.Aggregation.MIN;
+            case "sum" -> Grading.Aggregation.SUM;
+            default -> {
+                findings.block(yaml.file(), 0, "'" + word + "' is no aggregation: write pass-fail, sum or min");
+                yield Grading.Aggregation.SUM;
+            }
+        };
         List<String> requires = from.texts("require_pass");
         double max = maxScore(from, draft ? "score" : "max_score", secret);
         return new Grading.Points(aggregation, max, Double.NaN, requires);

@@ -10,14 +10,13 @@ import onsite.exercise.Verdict;
 /// Makes results of groups out of results of tests, by the package's rules.
 final class GroupScoring {
     /// From the worst error to the least (legacy, Default Grader Specification).
-    private static final List<Verdict> WORST_FIRST =
-            List.of(
-                    Verdict.JUDGE_ERROR,
-                    Verdict.RUN_TIME_ERROR,
-                    Verdict.MEMORY_LIMIT_EXCEEDED,
-                    Verdict.TIME_LIMIT_EXCEEDED,
-                    Verdict.OUTPUT_LIMIT_EXCEEDED,
-                    Verdict.WRONG_ANSWER);
+    private static final List<Verdict> WORST_FIRST = List.of(
+            Verdict.JUDGE_ERROR,
+            Verdict.RUN_TIME_ERROR,
+            Verdict.MEMORY_LIMIT_EXCEEDED,
+            Verdict.TIME_LIMIT_EXCEEDED,
+            Verdict.OUTPUT_LIMIT_EXCEEDED,
+            Verdict.WRONG_ANSWER);
 
     private final boolean scoring;
     private final Walk walk;
@@ -33,12 +32,8 @@ final class GroupScoring {
     /// @param verdict empty if nothing of it was run
     /// @param cause the test that the verdict is taken from, where it is not Accepted
     private record Part(
-            Optional<Verdict> verdict,
-            double score,
-            Optional<GroupResult> group,
-            Optional<TestOutcome> cause) {
-        static final Part NOT_RUN =
-                new Part(Optional.empty(), 0, Optional.empty(), Optional.empty());
+            Optional<Verdict> verdict, double score, Optional<GroupResult> group, Optional<TestOutcome> cause) {
+        static final Part NOT_RUN = new Part(Optional.empty(), 0, Optional.empty(), Optional.empty());
 
         static Part of(TestOutcome outcome, double score) {
             return new Part(
@@ -70,19 +65,19 @@ final class GroupScoring {
         var parts = new ArrayList<Part>();
         var counted = new ArrayList<Part>();
         for (TestNode node : group.nodes()) {
-            Part part =
-                    switch (node) {
-                        case PackagedTest test -> byFlags(test, flags);
-                        case TestNode.Group inner -> group(inner);
-                    };
+            Part part = switch (node) {
+                case PackagedTest test -> byFlags(test, flags);
+                case TestNode.Group inner -> group(inner);
+            };
             parts.add(part);
             boolean ignored = flags.ignoresSample() && node.name().equals("sample");
             if (part.verdict().isPresent() && !ignored) {
                 counted.add(part);
             }
         }
-        Verdict verdict =
-                verdict(flags, counted.stream().map(part -> part.verdict().orElseThrow()).toList());
+        Verdict verdict = verdict(
+                flags,
+                counted.stream().map(part -> part.verdict().orElseThrow()).toList());
         double score = score(flags.score(), counted.stream().mapToDouble(Part::score));
         if (verdict == Verdict.ACCEPTED && !counted.isEmpty()) {
             requireWithin(group, flags.range(), score);
@@ -113,12 +108,12 @@ final class GroupScoring {
         return switch (flags.verdict()) {
             case ALWAYS_ACCEPT -> Verdict.ACCEPTED;
             case FIRST_ERROR ->
-                    verdicts.stream()
-                            .filter(verdict -> verdict != Verdict.ACCEPTED)
-                            .findFirst()
-                            .orElseThrow();
+                verdicts.stream()
+                        .filter(verdict -> verdict != Verdict.ACCEPTED)
+                        .findFirst()
+                        .orElseThrow();
             case WORST_ERROR ->
-                    WORST_FIRST.stream().filter(verdicts::contains).findFirst().orElseThrow();
+                WORST_FIRST.stream().filter(verdicts::contains).findFirst().orElseThrow();
         };
     }
 
@@ -131,18 +126,16 @@ final class GroupScoring {
         };
     }
 
-    private void requireWithin(TestNode.Group group, Grading.Range range, double score)
-            throws Unusable {
+    private void requireWithin(TestNode.Group group, Grading.Range range, double score) throws Unusable {
         if (scoring && !isSample(group) && !range.holds(score)) {
-            throw new Unusable(
-                    "the score "
-                            + Numbers.shown(score)
-                            + " of "
-                            + group.name()
-                            + " is out of its range "
-                            + Numbers.shown(range.from())
-                            + " to "
-                            + Numbers.shown(range.to()));
+            throw new Unusable("the score "
+                    + Numbers.shown(score)
+                    + " of "
+                    + group.name()
+                    + " is out of its range "
+                    + Numbers.shown(range.from())
+                    + " to "
+                    + Numbers.shown(range.to()));
         }
     }
 
@@ -150,11 +143,10 @@ final class GroupScoring {
         var parts = new ArrayList<Part>();
         var counted = new ArrayList<Part>();
         for (TestNode node : group.nodes()) {
-            Part part =
-                    switch (node) {
-                        case PackagedTest test -> byPoints(test, points);
-                        case TestNode.Group inner -> group(inner);
-                    };
+            Part part = switch (node) {
+                case PackagedTest test -> byPoints(test, points);
+                case TestNode.Group inner -> group(inner);
+            };
             parts.add(part);
             if (node.tests().findAny().isPresent()) {
                 counted.add(part); // what has no tests can't be failed
@@ -167,12 +159,11 @@ final class GroupScoring {
             return part(group, verdict, counted, score, OptionalDouble.empty(), inner(parts));
         }
         double max = points.maxScore();
-        double score =
-                switch (points.aggregation()) {
-                    case PASS_FAIL -> all && !counted.isEmpty() ? max : 0;
-                    case SUM -> parts.stream().mapToDouble(Part::score).sum();
-                    case MIN -> parts.stream().mapToDouble(Part::score).min().orElse(0);
-                };
+        double score = switch (points.aggregation()) {
+            case PASS_FAIL -> all && !counted.isEmpty() ? max : 0;
+            case SUM -> parts.stream().mapToDouble(Part::score).sum();
+            case MIN -> parts.stream().mapToDouble(Part::score).min().orElse(0);
+        };
         requireWithin(group, score, max);
         return part(group, verdict, counted, score, OptionalDouble.of(max), inner(parts));
     }
@@ -187,13 +178,12 @@ final class GroupScoring {
 
     private void requireWithin(TestNode.Group group, double score, double max) throws Unusable {
         if (scoring && !isSample(group) && score > max + 1e-9) {
-            throw new Unusable(
-                    "the score "
-                            + Numbers.shown(score)
-                            + " of "
-                            + group.name()
-                            + " is above its maximum "
-                            + Numbers.shown(max));
+            throw new Unusable("the score "
+                    + Numbers.shown(score)
+                    + " of "
+                    + group.name()
+                    + " is above its maximum "
+                    + Numbers.shown(max));
         }
     }
 
@@ -221,20 +211,17 @@ final class GroupScoring {
             List<GroupResult> inner) {
         boolean run = counted.stream().anyMatch(part -> part.verdict().isPresent());
         boolean scored = scoring && !isSample(group);
-        var result =
-                new GroupResult(
-                        group.name(),
-                        verdict,
-                        scored ? OptionalDouble.of(score) : OptionalDouble.empty(),
-                        scored ? max : OptionalDouble.empty(),
-                        run,
-                        inner);
-        Optional<TestOutcome> cause =
-                counted.stream()
-                        .filter(part -> part.verdict().equals(Optional.of(verdict)))
-                        .flatMap(part -> part.cause().stream())
-                        .findFirst();
-        return new Part(
-                run ? Optional.of(verdict) : Optional.empty(), score, Optional.of(result), cause);
+        var result = new GroupResult(
+                group.name(),
+                verdict,
+                scored ? OptionalDouble.of(score) : OptionalDouble.empty(),
+                scored ? max : OptionalDouble.empty(),
+                run,
+                inner);
+        Optional<TestOutcome> cause = counted.stream()
+                .filter(part -> part.verdict().equals(Optional.of(verdict)))
+                .flatMap(part -> part.cause().stream())
+                .findFirst();
+        return new Part(run ? Optional.of(verdict) : Optional.empty(), score, Optional.of(result), cause);
     }
 }

@@ -12,47 +12,43 @@ import onsite.catalog.yaml.YamlValue;
 final class GroupSettings {
     private static final String OLD = "testdata.yaml";
     private static final String NEW = "test_group.yaml";
-    private static final Set<String> LEGACY_KEYS =
-            Set.of(
-                    "on_reject",
-                    "grading",
-                    "grader_flags",
-                    "input_validator_flags",
-                    "output_validator_flags",
-                    "accept_score",
-                    "reject_score",
-                    "range");
-    private static final Set<String> DRAFT_KEYS =
-            Set.of(
-                    "scoring",
-                    "static_validation",
-                    "args",
-                    "input_validator_args",
-                    "output_validator_args",
-                    "full_feedback",
-                    "hint",
-                    "description");
+    private static final Set<String> LEGACY_KEYS = Set.of(
+            "on_reject",
+            "grading",
+            "grader_flags",
+            "input_validator_flags",
+            "output_validator_flags",
+            "accept_score",
+            "reject_score",
+            "range");
+    private static final Set<String> DRAFT_KEYS = Set.of(
+            "scoring",
+            "static_validation",
+            "args",
+            "input_validator_args",
+            "output_validator_args",
+            "full_feedback",
+            "hint",
+            "description");
 
-    private static final Set<String> TEST_KEYS =
-            Set.of(
-                    "args",
-                    "input_validator_args",
-                    "output_validator_args",
-                    "input_visualizer_args",
-                    "output_visualizer_args",
-                    "full_feedback",
-                    "hint",
-                    "description");
+    private static final Set<String> TEST_KEYS = Set.of(
+            "args",
+            "input_validator_args",
+            "output_validator_args",
+            "input_visualizer_args",
+            "output_visualizer_args",
+            "full_feedback",
+            "hint",
+            "description");
 
     /// What a group says for each of its tests, and of itself.
-    private static final Set<String> KEYS =
-            with(
-                    TEST_KEYS,
-                    "max_score",
-                    "score_aggregation",
-                    "static_validation_score",
-                    "require_pass",
-                    "static_validator_args");
+    private static final Set<String> KEYS = with(
+            TEST_KEYS,
+            "max_score",
+            "score_aggregation",
+            "static_validation_score",
+            "require_pass",
+            "static_validator_args");
 
     private final PackageTree tree;
     private final Metadata metadata;
@@ -120,9 +116,7 @@ final class GroupSettings {
         return switch (metadata.format()) {
             case LEGACY -> LEGACY_KEYS;
             case DRAFT_2023_07 ->
-                    name.equals(OLD)
-                            ? with(DRAFT_KEYS, "input_validator_flags", "output_validator_flags")
-                            : DRAFT_KEYS;
+                name.equals(OLD) ? with(DRAFT_KEYS, "input_validator_flags", "output_validator_flags") : DRAFT_KEYS;
             case VERSION_2025_09 -> KEYS;
         };
     }
@@ -131,12 +125,11 @@ final class GroupSettings {
         var all = new TreeSet<>(LEGACY_KEYS);
         all.addAll(DRAFT_KEYS);
         all.addAll(KEYS);
-        yaml.values()
-                .forEach((key, value) -> {
-                    if (all.contains(key) && !own.contains(key)) {
-                        refuse(yaml, key, value);
-                    }
-                });
+        yaml.values().forEach((key, value) -> {
+            if (all.contains(key) && !own.contains(key)) {
+                refuse(yaml, key, value);
+            }
+        });
         yaml.requireKnown(all, name);
     }
 
@@ -144,6 +137,7 @@ final class GroupSettings {
         findings.block(
                 yaml.file(),
                 value.line(),
-                key + " is of another version of the format, and not of " + metadata.format().id());
+                key + " is of another version of the format, and not of "
+                        + metadata.format().id());
     }
 }

@@ -39,14 +39,13 @@ record Handed(
     }
 
     private static Map<String, List<String>> inputArguments(Yaml yaml) {
-        boolean mapping = yaml.get("input_validator_args").map(YamlValue::isMapping).orElse(false);
+        boolean mapping =
+                yaml.get("input_validator_args").map(YamlValue::isMapping).orElse(false);
         if (!mapping) {
             return Map.of("", yaml.texts("input_validator_args"));
         }
         var byName = new TreeMap<String, List<String>>();
-        yaml.mapping("input_validator_args")
-                .values()
-                .forEach((name, value) -> byName.put(name, Yaml.textsOf(value)));
+        yaml.mapping("input_validator_args").values().forEach((name, value) -> byName.put(name, Yaml.textsOf(value)));
         return byName;
     }
 
@@ -56,12 +55,8 @@ record Handed(
     Handed withWords(Yaml yaml, List<String> first) {
         return new Handed(
                 arguments,
-                yaml.has("output_validator_flags")
-                        ? words(yaml, "output_validator_flags", first)
-                        : validatorArguments,
-                yaml.has("input_validator_flags")
-                        ? words(yaml, "input_validator_flags", List.of())
-                        : inputArguments,
+                yaml.has("output_validator_flags") ? words(yaml, "output_validator_flags", first) : validatorArguments,
+                yaml.has("input_validator_flags") ? words(yaml, "input_validator_flags", List.of()) : inputArguments,
                 flags);
     }
 

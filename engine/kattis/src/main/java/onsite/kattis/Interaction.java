@@ -15,8 +15,7 @@ import onsite.workshop.run.StandardRunner;
 /// @param validatorFirst whether the validator ended before it was told that the submission had:
 ///   then its verdict is about what the submission said, and not about its end
 /// @param lastWord who was the last to write anything
-record Interaction(
-        StandardRun submission, StandardRun validator, boolean validatorFirst, Side lastWord) {
+record Interaction(StandardRun submission, StandardRun validator, boolean validatorFirst, Side lastWord) {
     /// How much a validator may write to a submission: far more than a submission may write back.
     private static final long VALIDATOR_BYTES_MAX = 256L << 20;
 
@@ -36,24 +35,18 @@ record Interaction(
             RunningProgram one = job.start(submission);
             RunningProgram two = job.start(validator);
             var talk = new Talk();
-            CompletableFuture<Void> ending =
-                    talk.validator()
-                            .thenAccept(status -> {
-                                if (status != Validator.ACCEPTS) {
-                                    one.kill();
-                                }
-                            });
+            CompletableFuture<Void> ending = talk.validator().thenAccept(status -> {
+                if (status != Validator.ACCEPTS) {
+                    one.kill();
+                }
+            });
             var _ = two.ended().thenAccept(talk::validatorEnded);
-            Thread forth =
-                    one.passTo(
-                            two,
-                            submission.allowance().outputBytes(),
-                            told(() -> talk.spoke(Side.SUBMISSION), talk::submissionEnded));
+            Thread forth = one.passTo(
+                    two,
+                    submission.allowance().outputBytes(),
+                    told(() -> talk.spoke(Side.SUBMISSION), talk::submissionEnded));
             Thread back =
-                    two.passTo(
-                            one,
-                            VALIDATOR_BYTES_MAX,
-                            told(() -> talk.spoke(Side.VALIDATOR), talk::validatorEnded));
+                    two.passTo(one, VALIDATOR_BYTES_MAX, told(() -> talk.spoke(Side.VALIDATOR), talk::validatorEnded));
             CompletableFuture.anyOf(one.ended(), ending).get();
             StandardRun talker = one.await().requireStarted();
             StandardRun judge = two.await().requireStarted();

@@ -29,8 +29,7 @@ final class KattisCheck {
         this.judge = judge;
     }
 
-    KattisReport check(KattisReading reading, Consumer<String> listener)
-            throws IOException, InterruptedException {
+    KattisReport check(KattisReading reading, Consumer<String> listener) throws IOException, InterruptedException {
         var check = new OneCheck(reading, listener);
         return check.run();
     }
@@ -71,8 +70,7 @@ final class KattisCheck {
             return new KattisReport(shown, tests, judged, notes);
         }
 
-        private void inputs(KattisPackage.Contents pack)
-                throws Unusable, IOException, InterruptedException {
+        private void inputs(KattisPackage.Contents pack) throws Unusable, IOException, InterruptedException {
             if (pack.inputValidators().isEmpty()) {
                 notes.add("no input validator was run: there is none that is supported");
                 return;
@@ -87,13 +85,11 @@ final class KattisCheck {
                     for (Validator validator : validators) {
                         validator
                                 .refusal(test)
-                                .ifPresent(why ->
-                                        faults.add(
-                                                test.name()
-                                                        + ".in is not taken: the input validator "
-                                                        + validator.name()
-                                                        + " "
-                                                        + why));
+                                .ifPresent(why -> faults.add(test.name()
+                                        + ".in is not taken: the input validator "
+                                        + validator.name()
+                                        + " "
+                                        + why));
                     }
                 }
                 for (KattisPackage.InvalidInput input : pack.invalidInputs()) {
@@ -112,9 +108,7 @@ final class KattisCheck {
 
         /// The tests, and those under `valid_output` and `invalid_output`.
         private static List<PackagedTest> withValidInput(KattisPackage.Contents pack) {
-            return Stream.concat(
-                            pack.tests().tests(),
-                            pack.outputs().stream().map(KattisPackage.OutputSample::test))
+            return Stream.concat(pack.tests().tests(), pack.outputs().stream().map(KattisPackage.OutputSample::test))
                     .distinct()
                     .toList();
         }
@@ -137,67 +131,56 @@ final class KattisCheck {
 
         private void expect(KattisSession session, PackagedTest test, Path output, boolean valid)
                 throws IOException, InterruptedException {
-            OneTest.Verification verification =
-                    OneTest.verify(
-                            session.pack(),
-                            session.validators(),
-                            test,
-                            new Captured(Files.readAllBytes(output)));
+            OneTest.Verification verification = OneTest.verify(
+                    session.pack(), session.validators(), test, new Captured(Files.readAllBytes(output)));
             Verdict wanted = valid ? Verdict.ACCEPTED : Verdict.WRONG_ANSWER;
             if (verification.verdict() != wanted) {
-                faults.add(
-                        output.getFileName()
-                                + " of "
-                                + test.name()
-                                + " is judged "
-                                + verification.verdict().label()
-                                + ", and has to be "
-                                + wanted.label()
-                                + tail(verification.message()));
+                faults.add(output.getFileName()
+                        + " of "
+                        + test.name()
+                        + " is judged "
+                        + verification.verdict().label()
+                        + ", and has to be "
+                        + wanted.label()
+                        + tail(verification.message()));
             }
         }
 
-        private void submissions(KattisPackage pack, KattisSession session)
-                throws IOException, InterruptedException {
+        private void submissions(KattisPackage pack, KattisSession session) throws IOException, InterruptedException {
             listener.accept("time limit");
             Duration cpu = judge.limit(session, notes);
             var distances = new TimeDistances(session);
             for (KattisSubmission submission : pack.contents().submissions()) {
-                if (!(submission.source().language()
-                        instanceof ProgramSource.Spoken.Known(Language language))) {
-                    notes.add(
-                            "submissions/"
-                                    + submission.path()
-                                    + " is in "
-                                    + submission.source().label()
-                                    + ", in which submissions are not judged here");
+                if (!(submission.source().language() instanceof ProgramSource.Spoken.Known(Language language))) {
+                    notes.add("submissions/"
+                            + submission.path()
+                            + " is in "
+                            + submission.source().label()
+                            + ", in which submissions are not judged here");
                     continue;
                 }
                 Optional<String> missing = place.languages().of(language).missing();
                 if (missing.isPresent()) {
-                    notes.add(
-                            "submissions/" + submission.path() + " was not run: " + missing.get());
+                    notes.add("submissions/" + submission.path() + " was not run: " + missing.get());
                     continue;
                 }
                 listener.accept(submission.path());
                 judged++;
-                KattisJudge.Result result =
-                        judge.judge(
-                                pack,
-                                session,
-                                language,
-                                submission.source().files(),
-                                submission.entry(),
-                                cpu,
-                                true,
-                                List.of(),
-                                Progress.NONE);
+                KattisJudge.Result result = judge.judge(
+                        pack,
+                        session,
+                        language,
+                        submission.source().files(),
+                        submission.entry(),
+                        cpu,
+                        true,
+                        List.of(),
+                        Progress.NONE);
                 new Verdicts(pack, submission, result).compare(faults);
                 if (result.walk().isPresent()) {
                     distances
                             .remark(submission, language, result.walk().get())
-                            .ifPresent(sentence ->
-                                    notes.add("submissions/" + submission.path() + " " + sentence));
+                            .ifPresent(sentence -> notes.add("submissions/" + submission.path() + " " + sentence));
                 }
             }
         }
@@ -208,8 +191,7 @@ final class KattisCheck {
     }
 
     /// What a submission earned beside what it had to.
-    private record Verdicts(
-            KattisPackage pack, KattisSubmission submission, KattisJudge.Result result) {
+    private record Verdicts(KattisPackage pack, KattisSubmission submission, KattisJudge.Result result) {
 
         void compare(List<String> faults) {
             KattisJudgement judgement = result.judgement();
@@ -220,18 +202,15 @@ final class KattisCheck {
                 return;
             }
             if (!submission.annotated().isEmpty() && !submission.annotated().contains(verdict)) {
-                faults.add(
-                        named(
-                                "earned "
-                                        + verdict.label()
-                                        + ", and @EXPECTED_RESULTS@ says "
-                                        + Expectation.shown(submission.annotated())
-                                        + why));
+                faults.add(named("earned "
+                        + verdict.label()
+                        + ", and @EXPECTED_RESULTS@ says "
+                        + Expectation.shown(submission.annotated())
+                        + why));
             }
             if (result.walk().isEmpty()) {
-                boolean asked =
-                        submission.path().startsWith("compile_error/")
-                                || submission.annotated().contains(Verdict.COMPILE_ERROR);
+                boolean asked = submission.path().startsWith("compile_error/")
+                        || submission.annotated().contains(Verdict.COMPILE_ERROR);
                 if (!asked) {
                     faults.add(named("does not compile" + why));
                 }
@@ -246,11 +225,10 @@ final class KattisCheck {
         /// For problems with scores: `accepted` in `legacy` means by the package's own grading, and
         /// `partially_accepted` that the score is not the best that there is.
         private void scored(KattisJudgement judgement, List<String> faults) {
-            boolean mustBeGraded =
-                    submission.partial()
-                            || submission.path().startsWith("accepted/")
-                                    && pack.isScoring()
-                                    && submission.expectations().isEmpty();
+            boolean mustBeGraded = submission.partial()
+                    || submission.path().startsWith("accepted/")
+                            && pack.isScoring()
+                            && submission.expectations().isEmpty();
             if (mustBeGraded && judgement.verdict() != Verdict.ACCEPTED) {
                 faults.add(named("is graded " + judgement.verdict().label() + ", not Accepted"));
             }
@@ -266,93 +244,65 @@ final class KattisCheck {
             return pack.contents().tests().grading() instanceof Grading.Flags flags
                     && judgement.score().isPresent()
                     && flags.range()
-                            .isBest(judgement.score().getAsDouble(), pack.contents().minimizes());
+                            .isBest(
+                                    judgement.score().getAsDouble(),
+                                    pack.contents().minimizes());
         }
 
         private void compare(Expectation expectation, Walk walk, List<String> faults) {
             Optional<Glob> glob = expectation.tests().map(Glob::new);
-            List<TestOutcome> outcomes =
-                    walk.outcomes().stream()
-                            .filter(outcome ->
-                                    glob.isEmpty() || glob.get().matches(outcome.test().name()))
-                            .toList();
+            List<TestOutcome> outcomes = walk.outcomes().stream()
+                    .filter(outcome ->
+                            glob.isEmpty() || glob.get().matches(outcome.test().name()))
+                    .toList();
             String where = expectation.tests().map(tests -> " on " + tests).orElse("");
             if (outcomes.isEmpty()) {
                 faults.add(named("has an expectation" + where + ", where there is no test"));
                 return;
             }
             outcomes.stream()
-                    .filter(outcome ->
-                            !expectation
-                                    .permitted()
-                                    .contains(Expectation.coarse(outcome.verdict())))
+                    .filter(outcome -> !expectation.permitted().contains(Expectation.coarse(outcome.verdict())))
                     .findFirst()
-                    .ifPresent(outcome ->
-                            faults.add(
-                                    named(
-                                            "earned "
-                                                    + outcome.verdict().label()
-                                                    + " on "
-                                                    + outcome.test().name()
-                                                    + ", where only "
-                                                    + Expectation.shown(expectation.permitted())
-                                                    + " may be"
-                                                    + tail(outcome.message()))));
+                    .ifPresent(outcome -> faults.add(named("earned "
+                            + outcome.verdict().label()
+                            + " on "
+                            + outcome.test().name()
+                            + ", where only "
+                            + Expectation.shown(expectation.permitted())
+                            + " may be"
+                            + tail(outcome.message()))));
             if (outcomes.stream()
-                    .noneMatch(outcome ->
-                            expectation
-                                    .required()
-                                    .contains(Expectation.coarse(outcome.verdict())))) {
-                faults.add(
-                        named(
-                                "earned "
-                                        + Expectation.shown(
-                                                outcomes.stream()
-                                                        .map(TestOutcome::verdict)
-                                                        .collect(Collectors.toSet()))
-                                        + where
-                                        + ", and never "
-                                        + Expectation.shown(expectation.required())));
+                    .noneMatch(outcome -> expectation.required().contains(Expectation.coarse(outcome.verdict())))) {
+                faults.add(named("earned "
+                        + Expectation.shown(
+                                outcomes.stream().map(TestOutcome::verdict).collect(Collectors.toSet()))
+                        + where
+                        + ", and never "
+                        + Expectation.shown(expectation.required())));
             }
             expectation
                     .message()
-                    .filter(message ->
-                            outcomes.stream()
-                                    .noneMatch(outcome ->
-                                            outcome.feedback()
-                                                    .getOrDefault("judgemessage.txt", "")
-                                                    .contains(message)))
-                    .ifPresent(message ->
-                            faults.add(
-                                    named(
-                                            "brings no judge message with '"
-                                                    + message
-                                                    + "'"
-                                                    + where)));
+                    .filter(message -> outcomes.stream()
+                            .noneMatch(outcome -> outcome.feedback()
+                                    .getOrDefault("judgemessage.txt", "")
+                                    .contains(message)))
+                    .ifPresent(message -> faults.add(named("brings no judge message with '" + message + "'" + where)));
             expectation.score().ifPresent(range -> compareScore(expectation, range, faults));
         }
 
-        private void compareScore(
-                Expectation expectation, Expectation.Range range, List<String> faults) {
-            Optional<Double> score =
-                    expectation.tests().isEmpty()
-                            ? result.judgement().score().stream().boxed().findFirst()
-                            : scoreOf(result.judgement().groups(), expectation.tests().get());
+        private void compareScore(Expectation expectation, Expectation.Range range, List<String> faults) {
+            Optional<Double> score = expectation.tests().isEmpty()
+                    ? result.judgement().score().stream().boxed().findFirst()
+                    : scoreOf(result.judgement().groups(), expectation.tests().get());
             boolean within =
-                    score.isPresent()
-                            && score.get() >= range.from() - 1e-9
-                            && score.get() <= range.to() + 1e-9;
+                    score.isPresent() && score.get() >= range.from() - 1e-9 && score.get() <= range.to() + 1e-9;
             if (!within) {
-                faults.add(
-                        named(
-                                "earned "
-                                        + score.map(Numbers::shown).orElse("no")
-                                        + " points, and "
-                                        + Numbers.shown(range.from())
-                                        + (range.from() == range.to()
-                                                ? ""
-                                                : " to " + Numbers.shown(range.to()))
-                                        + " are expected"));
+                faults.add(named("earned "
+                        + score.map(Numbers::shown).orElse("no")
+                        + " points, and "
+                        + Numbers.shown(range.from())
+                        + (range.from() == range.to() ? "" : " to " + Numbers.shown(range.to()))
+                        + " are expected"));
             }
         }
 

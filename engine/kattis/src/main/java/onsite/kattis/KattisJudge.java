@@ -70,8 +70,7 @@ final class KattisJudge {
         }
     }
 
-    Duration limit(KattisSession session, List<String> notes)
-            throws IOException, InterruptedException {
+    Duration limit(KattisSession session, List<String> notes) throws IOException, InterruptedException {
         return limits.of(session, notes);
     }
 
@@ -98,20 +97,15 @@ final class KattisJudge {
         about.compiled = Duration.ofNanos(System.nanoTime() - began);
         return switch (build) {
             case Compilation.Rejected(List<CompilerMessage> messages) ->
-                    new Result(about.rejected(messages), Optional.empty());
+                new Result(about.rejected(messages), Optional.empty());
             case Compilation.Done(StandardProgram program) -> {
                 try (program) {
                     int total = pack.testsTotal();
                     progress.running(total);
                     long ran = System.nanoTime();
                     var done = new int[1];
-                    Walk walk =
-                            session.run(
-                                    program,
-                                    language,
-                                    cpu,
-                                    everyTest,
-                                    outcome -> progress.tested(++done[0], total));
+                    Walk walk = session.run(
+                            program, language, cpu, everyTest, outcome -> progress.tested(++done[0], total));
                     about.ran = Duration.ofNanos(System.nanoTime() - ran);
                     yield new Result(about.concluded(walk.asJudged()), Optional.of(walk));
                 }
@@ -119,15 +113,13 @@ final class KattisJudge {
         };
     }
 
-    private static Optional<String> refusal(
-            KattisPackage pack, Language language, SortedMap<String, String> files) {
+    private static Optional<String> refusal(KattisPackage pack, Language language, SortedMap<String, String> files) {
         if (!pack.contents().languages().contains(language)) {
             return Optional.of("the package does not allow " + language.label());
         }
-        long bytes =
-                files.values().stream()
-                        .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
-                        .sum();
+        long bytes = files.values().stream()
+                .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
+                .sum();
         long most = pack.contents().limits().codeBytes();
         return bytes > most
                 ? Optional.of("the source has " + bytes + " bytes, and the package allows " + most)
@@ -140,8 +132,7 @@ final class KattisJudge {
 
     KattisJudgement judgeError(KattisPackage pack, Language language, String sentence) {
         var about = new About(pack, language, List.of(), System.nanoTime());
-        return about.withoutTests(
-                Verdict.JUDGE_ERROR, Failure.of(sentence, Optional.empty()), List.of());
+        return about.withoutTests(Verdict.JUDGE_ERROR, Failure.of(sentence, Optional.empty()), List.of());
     }
 
     /// Writes judgements on one submission.
@@ -172,8 +163,8 @@ final class KattisJudge {
                 return judgeError(failure(broken.get()), walk);
             }
             try {
-                GroupScoring.Grade grade =
-                        new GroupScoring(pack.isScoring(), walk).grade(pack.contents().tests());
+                GroupScoring.Grade grade = new GroupScoring(pack.isScoring(), walk)
+                        .grade(pack.contents().tests());
                 GroupResult all = grade.all();
                 Optional<Failure> failure = Optional.empty();
                 if (grade.cause().isPresent()) {
@@ -186,12 +177,7 @@ final class KattisJudge {
         }
 
         private KattisJudgement judgeError(Failure failure, Walk walk) throws IOException {
-            return withTests(
-                    Verdict.JUDGE_ERROR,
-                    Optional.of(failure),
-                    walk,
-                    OptionalDouble.empty(),
-                    List.of());
+            return withTests(Verdict.JUDGE_ERROR, Optional.of(failure), walk, OptionalDouble.empty(), List.of());
         }
 
         private CaseResult result(TestOutcome outcome) throws IOException {
@@ -227,11 +213,7 @@ final class KattisJudge {
         }
 
         private KattisJudgement withTests(
-                Verdict verdict,
-                Optional<Failure> failure,
-                Walk walk,
-                OptionalDouble score,
-                List<GroupResult> groups)
+                Verdict verdict, Optional<Failure> failure, Walk walk, OptionalDouble score, List<GroupResult> groups)
                 throws IOException {
             List<TestOutcome> outcomes = walk.outcomes();
             var cases = new ArrayList<CaseResult>();
@@ -248,15 +230,17 @@ final class KattisJudge {
                     cases,
                     List.of(),
                     timings(),
-                    outcomes.stream().mapToLong(TestOutcome::memoryBytesMax).max().orElse(0),
+                    outcomes.stream()
+                            .mapToLong(TestOutcome::memoryBytesMax)
+                            .max()
+                            .orElse(0),
                     place.sandbox().description(),
                     score,
                     groups,
                     notes);
         }
 
-        private KattisJudgement withoutTests(
-                Verdict verdict, Failure failure, List<CompilerMessage> messages) {
+        private KattisJudgement withoutTests(Verdict verdict, Failure failure, List<CompilerMessage> messages) {
             return new KattisJudgement(
                     verdict,
                     ExerciseId.problem(pack.slug()),

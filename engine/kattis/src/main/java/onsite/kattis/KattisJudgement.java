@@ -42,8 +42,7 @@ public record KattisJudgement(
         groups = List.copyOf(groups);
         notes = List.copyOf(notes);
         if (testsPassed < 0 || testsPassed > testsTotal) {
-            throw new IllegalArgumentException(
-                    testsPassed + " of " + testsTotal + " tests can't have passed");
+            throw new IllegalArgumentException(testsPassed + " of " + testsTotal + " tests can't have passed");
         }
         if (verdict == Verdict.ACCEPTED && failure.isPresent()) {
             throw new IllegalArgumentException("what was accepted has no failure");

@@ -68,10 +68,9 @@ public final class KattisPackage {
     /// The language of a submission's file by its name.
     public static Optional<Language> languageOf(String fileName) {
         return ProgramSource.ofName(fileName)
-                .flatMap(spoken ->
-                        spoken instanceof ProgramSource.Spoken.Known(Language language)
-                                ? Optional.of(language)
-                                : Optional.empty());
+                .flatMap(spoken -> spoken instanceof ProgramSource.Spoken.Known(Language language)
+                        ? Optional.of(language)
+                        : Optional.empty());
     }
 
     /// A language in which submissions are not judged, for people, by a file's name.
@@ -108,10 +107,9 @@ public final class KattisPackage {
 
     static Slug slugOf(Path folder) {
         String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
-        String words =
-                name.toLowerCase(java.util.Locale.ROOT)
-                        .replaceAll("[^a-z0-9]+", "-")
-                        .replaceAll("^-+|-+$", "");
+        String words = name.toLowerCase(java.util.Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-")
+                .replaceAll("^-+|-+$", "");
         String cut = words.substring(0, Math.min(60, words.length())).replaceAll("-+$", "");
         return Slug.isSlug(cut) ? new Slug(cut) : new Slug("package");
     }

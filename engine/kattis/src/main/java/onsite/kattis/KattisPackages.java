@@ -24,8 +24,7 @@ public record KattisPackages(Workshop workshop) {
     /// Waits its turn, then runs everything in a package.
     ///
     /// @param step told what's next
-    public KattisReport check(KattisReading reading, Consumer<String> step)
-            throws IOException, InterruptedException {
+    public KattisReport check(KattisReading reading, Consumer<String> step) throws IOException, InterruptedException {
         try (Workplace place = workshop.enter(Progress.NONE)) {
             return new KattisCheck(place, new KattisJudge(place)).check(reading, step);
         }

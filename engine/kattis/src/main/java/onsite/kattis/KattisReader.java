@@ -24,8 +24,7 @@ import onsite.exercise.Language;
 
 /// Reads a package from its folder.
 final class KattisReader {
-    private static final Pattern STATEMENT =
-            Pattern.compile("problem(\\.[A-Za-z-]+)?\\.(tex|md|pdf)");
+    private static final Pattern STATEMENT = Pattern.compile("problem(\\.[A-Za-z-]+)?\\.(tex|md|pdf)");
 
     private final Path folder;
     private final Findings findings = new Findings();
@@ -70,10 +69,7 @@ final class KattisReader {
         }
         requireValidators(all, validators);
         if (metadata.interactive() && validators.isEmpty()) {
-            findings.block(
-                    "problem.yaml",
-                    0,
-                    "an interactive problem needs an output validator of its own");
+            findings.block("problem.yaml", 0, "an interactive problem needs an output validator of its own");
         }
         return new KattisPackage.Contents(
                 metadata.name(),
@@ -107,55 +103,44 @@ final class KattisReader {
 
     /// The draft had its statements in the folder of `legacy` at first.
     private void requireStatement(PackageTree tree, Metadata metadata) throws Unusable {
-        List<String> folders =
-                switch (metadata.format()) {
-                    case LEGACY -> List.of("problem_statement");
-                    case DRAFT_2023_07 -> List.of("statement", "problem_statement");
-                    case VERSION_2025_09 -> List.of("statement");
-                };
+        List<String> folders = switch (metadata.format()) {
+            case LEGACY -> List.of("problem_statement");
+            case DRAFT_2023_07 -> List.of("statement", "problem_statement");
+            case VERSION_2025_09 -> List.of("statement");
+        };
         boolean found = false;
         for (String folder : folders) {
-            found =
-                    found
-                            || tree.entries(folder).stream()
-                                    .anyMatch(entry -> STATEMENT.matcher(entry.name()).matches());
+            found = found
+                    || tree.entries(folder).stream()
+                            .anyMatch(entry -> STATEMENT.matcher(entry.name()).matches());
         }
         if (!found) {
             findings.fault(
-                    folders.getFirst(),
-                    0,
-                    "there is no problem statement: put problem.en.tex, .md or .pdf there");
+                    folders.getFirst(), 0, "there is no problem statement: put problem.en.tex, .md or .pdf there");
         }
     }
 
     private void requireFlags(TestNode.Group all, Metadata metadata) {
-        all.tests()
-                .map(test -> test.validatorArguments(""))
-                .distinct()
-                .forEach(flags -> {
-                    try {
-                        var _ = DefaultValidator.of(flags, metadata.format());
-                    } catch (Unusable e) {
-                        findings.block("data", e);
-                    }
-                });
+        all.tests().map(test -> test.validatorArguments("")).distinct().forEach(flags -> {
+            try {
+                var _ = DefaultValidator.of(flags, metadata.format());
+            } catch (Unusable e) {
+                findings.block("data", e);
+            }
+        });
     }
 
     /// Arguments for a validator that is not there would be given to none.
     private void requireValidators(TestNode.Group all, List<ProgramSource> validators) {
-        Set<String> known =
-                validators.stream().map(ProgramSource::baseName).collect(Collectors.toSet());
+        Set<String> known = validators.stream().map(ProgramSource::baseName).collect(Collectors.toSet());
         all.tests()
                 .flatMap(test -> test.validatorArguments().keySet().stream())
                 .distinct()
                 .filter(name -> !name.isEmpty() && !known.contains(name))
-                .forEach(name ->
-                        findings.block(
-                                "data",
-                                0,
-                                "output_validator_flags names '"
-                                        + name
-                                        + "', and there is no such output validator"));
+                .forEach(name -> findings.block(
+                        "data",
+                        0,
+                        "output_validator_flags names '" + name + "', and there is no such output validator"));
     }
 
     /// `legacy` holds any number of programs in `output_validators`; later versions hold one, whose
@@ -167,28 +152,21 @@ final class KattisReader {
             }
             return List.of();
         }
-        List<ProgramSource> programs =
-                tree.hasFolder("output_validator")
-                        ? single(tree, "output_validator")
-                        : ProgramSource.all(tree, "output_validators");
+        List<ProgramSource> programs = tree.hasFolder("output_validator")
+                ? single(tree, "output_validator")
+                : ProgramSource.all(tree, "output_validators");
         if (programs.isEmpty()) {
-            findings.block(
-                    "output_validators", 0, "there is no validator, and validation is custom");
+            findings.block("output_validators", 0, "there is no validator, and validation is custom");
         }
         if (programs.size() > 1 && metadata.interactive()) {
-            findings.block(
-                    "output_validators",
-                    0,
-                    "several validators at once can't talk to a submission");
+            findings.block("output_validators", 0, "several validators at once can't talk to a submission");
         }
         for (ProgramSource program : programs) {
             if (program.language() instanceof ProgramSource.Spoken.Other) {
                 findings.block(
                         "output_validators/" + program.name(),
                         0,
-                        "a validator in "
-                                + program.label()
-                                + " is not supported: Java, Python, Go, C and C++ are");
+                        "a validator in " + program.label() + " is not supported: Java, Python, Go, C and C++ are");
             }
         }
         return programs;
@@ -204,27 +182,22 @@ final class KattisReader {
                 entries.size() == 1
                         ? ProgramSource.read(tree, entries.getFirst())
                         : ProgramSource.read(
-                                tree,
-                                new PackageTree.Entry(
-                                        folder, folder, real == null ? tree.root() : real, true)));
+                                tree, new PackageTree.Entry(folder, folder, real == null ? tree.root() : real, true)));
     }
 
-    private List<ProgramSource> inputValidators(PackageTree tree, Metadata metadata)
-            throws Unusable {
-        String folder =
-                tree.hasFolder("input_validators") || !metadata.format().isLegacy()
-                        ? "input_validators"
-                        : "input_format_validators";
+    private List<ProgramSource> inputValidators(PackageTree tree, Metadata metadata) throws Unusable {
+        String folder = tree.hasFolder("input_validators") || !metadata.format().isLegacy()
+                ? "input_validators"
+                : "input_format_validators";
         var programs = new ArrayList<ProgramSource>();
         for (ProgramSource program : ProgramSource.all(tree, folder)) {
             if (program.language() instanceof ProgramSource.Spoken.Other) {
-                findings.note(
-                        folder
-                                + "/"
-                                + program.name()
-                                + " is in "
-                                + program.label()
-                                + ", which is not supported: it is not run");
+                findings.note(folder
+                        + "/"
+                        + program.name()
+                        + " is in "
+                        + program.label()
+                        + ", which is not supported: it is not run");
             } else {
                 programs.add(program);
             }
@@ -232,8 +205,7 @@ final class KattisReader {
         return programs;
     }
 
-    private Map<Language, SortedMap<String, String>> included(PackageTree tree, Metadata metadata)
-            throws Unusable {
+    private Map<Language, SortedMap<String, String>> included(PackageTree tree, Metadata metadata) throws Unusable {
         var included = new EnumMap<Language, SortedMap<String, String>>(Language.class);
         for (Language language : Language.values()) {
             var files = new TreeMap<String, String>();
@@ -260,20 +232,16 @@ final class KattisReader {
         try (Stream<Path> files = Files.walk(tree.root())) {
             var digest = MessageDigest.getInstance("SHA-256");
             for (Path file : files.sorted().toList()) {
-                var attributes =
-                        Files.readAttributes(
-                                file,
-                                java.nio.file.attribute.BasicFileAttributes.class,
-                                LinkOption.NOFOLLOW_LINKS);
-                String line =
-                        tree.root().relativize(file)
-                                + " "
-                                + (attributes.isDirectory()
-                                        ? "/"
-                                        : attributes.size()
-                                                + " "
-                                                + attributes.lastModifiedTime().toMillis())
-                                + "\n";
+                var attributes = Files.readAttributes(
+                        file, java.nio.file.attribute.BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                String line = tree.root().relativize(file)
+                        + " "
+                        + (attributes.isDirectory()
+                                ? "/"
+                                : attributes.size()
+                                        + " "
+                                        + attributes.lastModifiedTime().toMillis())
+                        + "\n";
                 digest.update(line.getBytes(StandardCharsets.UTF_8));
             }
             return HexFormat.of().formatHex(digest.digest()).substring(0, 24);

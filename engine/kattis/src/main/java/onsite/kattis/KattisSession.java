@@ -29,8 +29,7 @@ final class KattisSession implements AutoCloseable {
     }
 
     /// @throws Unusable if a validator can't be built
-    static KattisSession open(KattisPackage pack, Workplace place)
-            throws Unusable, IOException, InterruptedException {
+    static KattisSession open(KattisPackage pack, Workplace place) throws Unusable, IOException, InterruptedException {
         var session = new KattisSession(pack.contents(), place);
         boolean opened = false;
         try {
@@ -55,8 +54,7 @@ final class KattisSession implements AutoCloseable {
     }
 
     /// @param files the submission's own; the package's are added
-    Compilation<StandardProgram> build(
-            Language language, SortedMap<String, String> files, Optional<String> entry)
+    Compilation<StandardProgram> build(Language language, SortedMap<String, String> files, Optional<String> entry)
             throws IOException, InterruptedException {
         StandardLanguage support = place.languages().of(language);
         Optional<String> missing = support.missing();
@@ -69,12 +67,7 @@ final class KattisSession implements AutoCloseable {
     }
 
     /// Runs a submission on the tests, at most until one ends in Judge Error.
-    Walk run(
-            StandardProgram program,
-            Language language,
-            Duration cpu,
-            boolean everyTest,
-            Consumer<TestOutcome> done)
+    Walk run(StandardProgram program, Language language, Duration cpu, boolean everyTest, Consumer<TestOutcome> done)
             throws IOException, InterruptedException {
         OneTest one = oneTest(program, language, cpu);
         var walk = new Walk(pack.tests(), pack.scoring(), everyTest, one::run, done);
@@ -83,13 +76,12 @@ final class KattisSession implements AutoCloseable {
     }
 
     OneTest oneTest(StandardProgram program, Language language, Duration cpu) {
-        var allowance =
-                new Allowance(
-                        cpu,
-                        cpu.multipliedBy(3).plusSeconds(7),
-                        pack.limits().memoryBytes(),
-                        pack.limits().outputBytes(),
-                        PROCESSES);
+        var allowance = new Allowance(
+                cpu,
+                cpu.multipliedBy(3).plusSeconds(7),
+                pack.limits().memoryBytes(),
+                pack.limits().outputBytes(),
+                PROCESSES);
         return new OneTest(pack, validators, place.runner(), program, language, allowance);
     }
 

@@ -27,62 +27,59 @@ record Metadata(
         Set<Language> languages,
         Constants constants) {
     static final String FILE = "problem.yaml";
-    private static final Set<String> LEGACY_KEYS =
-            Set.of(
-                    "problem_format_version",
-                    "type",
-                    "name",
-                    "uuid",
-                    "author",
-                    "source",
-                    "source_url",
-                    "license",
-                    "rights_owner",
-                    "limits",
-                    "validation",
-                    "validator_flags",
-                    "grading",
-                    "keywords");
-    private static final Set<String> KEYS =
-            Set.of(
-                    "problem_format_version",
-                    "type",
-                    "name",
-                    "uuid",
-                    "version",
-                    "credits",
-                    "source",
-                    "license",
-                    "rights_owner",
-                    "embargo_until",
-                    "limits",
-                    "keywords",
-                    "languages",
-                    "allow_file_writing",
-                    "constants");
+    private static final Set<String> LEGACY_KEYS = Set.of(
+            "problem_format_version",
+            "type",
+            "name",
+            "uuid",
+            "author",
+            "source",
+            "source_url",
+            "license",
+            "rights_owner",
+            "limits",
+            "validation",
+            "validator_flags",
+            "grading",
+            "keywords");
+    private static final Set<String> KEYS = Set.of(
+            "problem_format_version",
+            "type",
+            "name",
+            "uuid",
+            "version",
+            "credits",
+            "source",
+            "license",
+            "rights_owner",
+            "embargo_until",
+            "limits",
+            "keywords",
+            "languages",
+            "allow_file_writing",
+            "constants");
     private static final Set<String> GRADING_KEYS = Set.of("objective", "show_test_data_groups");
     private static final Set<String> GRADING_KEYS_BEFORE =
             Set.of("on_reject", "accept_score", "reject_score", "range", "custom_scoring");
 
     /// Keys of some version or some place of the format on which verdicts depend.
-    private static final Set<String> DECIDING =
-            Set.of(
-                    "type",
-                    "limits",
-                    "time_limit",
-                    "memory",
-                    "validation",
-                    "validator_flags",
-                    "output_validator_flags",
-                    "output_validator_args",
-                    "grading",
-                    "grader_flags",
-                    "on_reject",
-                    "scoring",
-                    "score_aggregation",
-                    "languages",
-                    "allow_file_writing",
-                    "constants");
+    private static final Set<String> DECIDING = Set.of(
+            "type",
+            "limits",
+            "time_limit",
+            "memory",
+            "validation",
+            "validator_flags",
+            "output_validator_flags",
+            "output_validator_args",
+            "grading",
+            "grader_flags",
+            "on_reject",
+            "scoring",
+            "score_aggregation",
+            "languages",
+            "allow_file_writing",
+            "constants");
 
     private static final Set<String> TYPES =
             Set.of("pass-fail", "scoring", "multi-pass", "interactive", "submit-answer");
@@ -100,15 +97,11 @@ record Metadata(
             findings.block(
                     FILE,
                     yaml.get("problem_format_version").map(YamlValue::line).orElse(0),
-                    "problem_format_version '"
-                            + version
-                            + "' is not supported: legacy, 2023-07-draft and 2025-09 are");
+                    "problem_format_version '" + version + "' is not supported: legacy, 2023-07-draft and 2025-09 are");
             return Optional.empty();
         }
         return Optional.of(
-                format.get().isLegacy()
-                        ? legacy(yaml, tree, findings)
-                        : recent(yaml, format.get(), tree, findings));
+                format.get().isLegacy() ? legacy(yaml, tree, findings) : recent(yaml, format.get(), tree, findings));
     }
 
     private static Metadata legacy(Yaml yaml, PackageTree tree, Findings findings) {
@@ -142,8 +135,7 @@ record Metadata(
                 findings.block(
                         FILE,
                         grading.get(key).map(YamlValue::line).orElse(0),
-                        key
-                                + " under grading is not supported: it belongs into data/testdata.yaml");
+                        key + " under grading is not supported: it belongs into data/testdata.yaml");
             }
         }
         grading.requireKnown(known, "grading");
@@ -158,11 +150,9 @@ record Metadata(
     }
 
     private static void requireValidation(List<String> words, Findings findings) {
-        boolean known =
-                words.getFirst().equals("default") && words.size() == 1
-                        || words.getFirst().equals("custom")
-                                && Set.of("score", "interactive")
-                                        .containsAll(words.subList(1, words.size()));
+        boolean known = words.getFirst().equals("default") && words.size() == 1
+                || words.getFirst().equals("custom")
+                        && Set.of("score", "interactive").containsAll(words.subList(1, words.size()));
         if (!known) {
             findings.block(
                     FILE,
@@ -174,8 +164,7 @@ record Metadata(
         }
     }
 
-    private static Metadata recent(
-            Yaml yaml, FormatVersion format, PackageTree tree, Findings findings) {
+    private static Metadata recent(Yaml yaml, FormatVersion format, PackageTree tree, Findings findings) {
         yaml.requireKnown(KEYS, FILE, DECIDING);
         for (String key : List.of("name", "uuid")) {
             if (!yaml.has(key)) {
@@ -194,12 +183,11 @@ record Metadata(
             findings.block(FILE, 0, "a problem is either pass-fail or scoring, not both");
         }
         if (yaml.text("allow_file_writing").orElse("false").equals("true")) {
-            findings.note(
-                    "allow_file_writing is not supported: submissions may write to /tmp and nowhere"
-                            + " else");
+            findings.note("allow_file_writing is not supported: submissions may write to /tmp and nowhere" + " else");
         }
         var values = new TreeMap<String, String>();
-        for (Map.Entry<String, YamlValue> each : yaml.mapping("constants").values().entrySet()) {
+        for (Map.Entry<String, YamlValue> each :
+                yaml.mapping("constants").values().entrySet()) {
             each.getValue().emptiableText().ifPresent(text -> values.put(each.getKey(), text));
         }
         return new Metadata(
@@ -223,10 +211,9 @@ record Metadata(
         }
         Yaml names = yaml.mapping("name");
         return names.text("en")
-                .or(() ->
-                        names.values().values().stream()
-                                .flatMap(value -> value.emptiableText().stream())
-                                .findFirst())
+                .or(() -> names.values().values().stream()
+                        .flatMap(value -> value.emptiableText().stream())
+                        .findFirst())
                 .orElse(fallback);
     }
 

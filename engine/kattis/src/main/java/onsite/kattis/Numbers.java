@@ -5,15 +5,12 @@ import java.util.regex.Pattern;
 
 /// Decimal numbers as the format writes them: digits with at most one point, and an exponent.
 final class Numbers {
-    private static final Pattern DECIMAL =
-            Pattern.compile("[+-]?(?:\\d*\\.\\d+|\\d+\\.|\\d+)(?:[Ee][+-]?\\d+)?");
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?(?:\\d*\\.\\d+|\\d+\\.|\\d+)(?:[Ee][+-]?\\d+)?");
 
     private Numbers() {}
 
     static Optional<Double> parse(String text) {
-        return DECIMAL.matcher(text).matches()
-                ? Optional.of(Double.parseDouble(text))
-                : Optional.empty();
+        return DECIMAL.matcher(text).matches() ? Optional.of(Double.parseDouble(text)) : Optional.empty();
     }
 
     /// Without a fraction where there is none.

@@ -7,15 +7,14 @@ import java.util.List;
 /// Names what a package loses because of how it is called. `legacy` and the draft allow no such
 /// names; 2025-09 has them left out and encourages a warning.
 final class OddNames {
-    private static final List<String> PLACES =
-            List.of(
-                    "data",
-                    "include",
-                    "submissions",
-                    "input_validators",
-                    "input_format_validators",
-                    "output_validator",
-                    "output_validators");
+    private static final List<String> PLACES = List.of(
+            "data",
+            "include",
+            "submissions",
+            "input_validators",
+            "input_format_validators",
+            "output_validator",
+            "output_validators");
 
     private final PackageTree tree;
     private final FormatVersion format;
@@ -50,8 +49,7 @@ final class OddNames {
 
     private void name(String path) {
         String why =
-                "the name has characters that the format does not allow: use letters, digits, '_',"
-                        + " '-' and '.'";
+                "the name has characters that the format does not allow: use letters, digits, '_'," + " '-' and '.'";
         if (format == FormatVersion.VERSION_2025_09) {
             findings.note(path + " is left out: " + why);
         } else if (holdsTests(path)) {

@@ -52,11 +52,9 @@ final class OneTest {
         return crash.isPresent() ? crashed(test, run, crash.get(), Map.of()) : validated(test, run);
     }
 
-    private TestOutcome validated(PackagedTest test, StandardRun run)
-            throws IOException, InterruptedException {
+    private TestOutcome validated(PackagedTest test, StandardRun run) throws IOException, InterruptedException {
         Verification verification = verify(pack, validators, test, run.output());
-        return outcome(
-                test, run, verification.verdict(), verification.message(), verification.feedback());
+        return outcome(test, run, verification.verdict(), verification.message(), verification.feedback());
     }
 
     /// What the validators make of an output.
@@ -64,10 +62,7 @@ final class OneTest {
 
     /// All validators have to accept.
     static Verification verify(
-            KattisPackage.Contents pack,
-            List<Validator> validators,
-            PackagedTest test,
-            Captured output)
+            KattisPackage.Contents pack, List<Validator> validators, PackagedTest test, Captured output)
             throws IOException, InterruptedException {
         if (validators.isEmpty()) {
             return compared(pack, test, output);
@@ -77,8 +72,7 @@ final class OneTest {
         for (Validator validator : validators) {
             Validator.Finding finding = validator.judge(test, output.feed());
             if (finding.accepts().isEmpty()) {
-                return new Verification(
-                        Verdict.JUDGE_ERROR, finding.sentence(), finding.feedback());
+                return new Verification(Verdict.JUDGE_ERROR, finding.sentence(), finding.feedback());
             }
             if (!finding.accepts().get()) {
                 return new Verification(
@@ -94,17 +88,14 @@ final class OneTest {
         return new Verification(Verdict.ACCEPTED, report, feedback);
     }
 
-    private static Verification compared(
-            KattisPackage.Contents pack, PackagedTest test, Captured output) throws IOException {
+    private static Verification compared(KattisPackage.Contents pack, PackagedTest test, Captured output)
+            throws IOException {
         try {
             var answer = new Captured(Files.readAllBytes(test.answer()));
-            Optional<String> mismatch =
-                    DefaultValidator.of(test.validatorArguments(""), pack.format())
-                            .mismatch(output, answer);
+            Optional<String> mismatch = DefaultValidator.of(test.validatorArguments(""), pack.format())
+                    .mismatch(output, answer);
             return new Verification(
-                    mismatch.isEmpty() ? Verdict.ACCEPTED : Verdict.WRONG_ANSWER,
-                    mismatch.orElse(""),
-                    Map.of());
+                    mismatch.isEmpty() ? Verdict.ACCEPTED : Verdict.WRONG_ANSWER, mismatch.orElse(""), Map.of());
         } catch (Unusable e) {
             return new Verification(Verdict.JUDGE_ERROR, e.sentence(), Map.of());
         }
@@ -114,8 +105,7 @@ final class OneTest {
     /// crashed on its own account is judged for that; one that lost its partner is judged by what
     /// the partner said. A validator that stumbled over the end of a submission that crashed is
     /// named, and the crash counts.
-    private TestOutcome talk(PackagedTest test, Launch launch)
-            throws IOException, InterruptedException {
+    private TestOutcome talk(PackagedTest test, Launch launch) throws IOException, InterruptedException {
         Validator validator = validators.getFirst();
         Interaction talk = validator.talk(test, launch);
         StandardRun run = talk.submission();
@@ -134,11 +124,7 @@ final class OneTest {
         }
         if (crash.isPresent()) {
             Crash told = explained(crash.get(), talk);
-            return crashed(
-                    test,
-                    run,
-                    broken ? told.with("; then " + finding.sentence()) : told,
-                    finding.feedback());
+            return crashed(test, run, broken ? told.with("; then " + finding.sentence()) : told, finding.feedback());
         }
         return rejects
                 ? rejected(test, run, finding)
@@ -152,33 +138,25 @@ final class OneTest {
         }
         if (talk.validatorFirst()) {
             return crash.with(
-                    "; the validator had ended and accepted what was said: does it end when its"
-                            + " input does?");
+                    "; the validator had ended and accepted what was said: does it end when its" + " input does?");
         }
         return crash.with(
                 switch (talk.lastWord()) {
                     case NOBODY ->
-                            "; neither it nor the validator had written anything: does it flush its"
-                                    + " output?";
+                        "; neither it nor the validator had written anything: does it flush its" + " output?";
                     case VALIDATOR ->
-                            "; the validator had written last, and waited for an answer: does it"
-                                    + " flush its output?";
+                        "; the validator had written last, and waited for an answer: does it" + " flush its output?";
                     case SUBMISSION ->
-                            "; it had written last, and the validator waited for more: is every line"
-                                    + " ended?";
+                        "; it had written last, and the validator waited for more: is every line" + " ended?";
                 });
     }
 
     private TestOutcome rejected(PackagedTest test, StandardRun run, Validator.Finding finding) {
-        String message =
-                finding.sentence().isEmpty()
-                        ? "the validator rejects what it said"
-                        : finding.sentence();
+        String message = finding.sentence().isEmpty() ? "the validator rejects what it said" : finding.sentence();
         return outcome(test, run, Verdict.WRONG_ANSWER, message, finding.feedback());
     }
 
-    private TestOutcome crashed(
-            PackagedTest test, StandardRun run, Crash crash, Map<String, String> feedback) {
+    private TestOutcome crashed(PackagedTest test, StandardRun run, Crash crash, Map<String, String> feedback) {
         return new TestOutcome(
                 test,
                 crash.verdict(),
@@ -192,11 +170,7 @@ final class OneTest {
     }
 
     private TestOutcome outcome(
-            PackagedTest test,
-            StandardRun run,
-            Verdict verdict,
-            String message,
-            Map<String, String> feedback) {
+            PackagedTest test, StandardRun run, Verdict verdict, String message, Map<String, String> feedback) {
         return new TestOutcome(
                 test,
                 verdict,
@@ -210,8 +184,6 @@ final class OneTest {
     }
 
     private Optional<String> actual(StandardRun run) {
-        return pack.interactive()
-                ? Optional.empty()
-                : Optional.of(run.output().beginning(SHOWN_BYTES));
+        return pack.interactive() ? Optional.empty() : Optional.of(run.output().beginning(SHOWN_BYTES));
     }
 }

@@ -91,12 +91,11 @@ final class PackageTree {
             throw new Unusable(path + " is a file where a folder is expected");
         }
         try (Stream<Path> found = Files.list(folder)) {
-            List<String> names =
-                    found.limit(ENTRIES_MAX + 1L)
-                            .map(each -> String.valueOf(each.getFileName()))
-                            .filter(name -> !name.startsWith(".") && !name.equals("__pycache__"))
-                            .sorted()
-                            .toList();
+            List<String> names = found.limit(ENTRIES_MAX + 1L)
+                    .map(each -> String.valueOf(each.getFileName()))
+                    .filter(name -> !name.startsWith(".") && !name.equals("__pycache__"))
+                    .sorted()
+                    .toList();
             if (names.size() > ENTRIES_MAX) {
                 throw new Unusable(path + " has more than " + ENTRIES_MAX + " entries");
             }
@@ -132,9 +131,7 @@ final class PackageTree {
         try {
             Path real = root.resolve(path).toRealPath();
             if (!real.startsWith(root)) {
-                throw new Unusable(
-                        path
-                                + " is a link that leads out of the package: put the file itself there");
+                throw new Unusable(path + " is a link that leads out of the package: put the file itself there");
             }
             return real;
         } catch (IOException e) {

@@ -42,16 +42,12 @@ final class PointsRules {
                         case TestNode.Group inner -> resolved(inner, max(group, inner, max, share));
                     });
         }
-        return new TestNode.Group(
-                group.name(),
-                nodes,
-                new Points(points.aggregation(), max, share, points.requires()));
+        return new TestNode.Group(group.name(), nodes, new Points(points.aggregation(), max, share, points.requires()));
     }
 
     private double max(TestNode.Group group, TestNode.Group inner, double max, double share) {
         Points points = points(inner);
-        if (points(group).aggregation() == Aggregation.PASS_FAIL
-                && points.aggregation() != Aggregation.PASS_FAIL) {
+        if (points(group).aggregation() == Aggregation.PASS_FAIL && points.aggregation() != Aggregation.PASS_FAIL) {
             block(inner, "the group around it is pass-fail, so this one has to be, too");
         }
         boolean stated = !Double.isNaN(points.maxScore());
@@ -77,12 +73,11 @@ final class PointsRules {
         if (aggregation != Aggregation.SUM || Double.isInfinite(max)) {
             return max;
         }
-        List<Double> stated =
-                group.nodes().stream()
-                        .filter(TestNode.Group.class::isInstance)
-                        .map(inner -> points((TestNode.Group) inner).maxScore())
-                        .filter(Double::isFinite)
-                        .toList();
+        List<Double> stated = group.nodes().stream()
+                .filter(TestNode.Group.class::isInstance)
+                .map(inner -> points((TestNode.Group) inner).maxScore())
+                .filter(Double::isFinite)
+                .toList();
         double left = max - stated.stream().mapToDouble(Double::doubleValue).sum();
         if (left < -1e-9 && format == FormatVersion.DRAFT_2023_07) {
             block(
@@ -119,10 +114,10 @@ final class PointsRules {
             return; // there may be none, and then nothing is asked
         }
         String asked = "require_pass names '" + required + "', ";
-        boolean earlier =
-                required.compareTo(group.name()) < 0 && !group.name().startsWith(required + "/");
-        List<TestNode> found =
-                within(all).stream().filter(node -> node.name().equals(required)).toList();
+        boolean earlier = required.compareTo(group.name()) < 0 && !group.name().startsWith(required + "/");
+        List<TestNode> found = within(all).stream()
+                .filter(node -> node.name().equals(required))
+                .toList();
         if (found.isEmpty()) {
             block(group, asked + "which is not there");
         } else if (!earlier) {

@@ -17,26 +17,25 @@ import onsite.exercise.Language;
 /// @param files texts by file name
 record ProgramSource(String name, Spoken language, SortedMap<String, String> files) {
     private static final Pattern CPP = Pattern.compile(".+\\.(cc|cpp|cxx|c\\+\\+|C)");
-    private static final Map<String, String> OTHERS =
-            Map.ofEntries(
-                    Map.entry("kt", "Kotlin"),
-                    Map.entry("rs", "Rust"),
-                    Map.entry("cs", "C#"),
-                    Map.entry("js", "JavaScript"),
-                    Map.entry("ts", "TypeScript"),
-                    Map.entry("hs", "Haskell"),
-                    Map.entry("rb", "Ruby"),
-                    Map.entry("php", "PHP"),
-                    Map.entry("ml", "OCaml"),
-                    Map.entry("pas", "Pascal"),
-                    Map.entry("scala", "Scala"),
-                    Map.entry("sh", "Bash"),
-                    Map.entry("lua", "Lua"),
-                    Map.entry("pl", "Prolog or Perl"),
-                    Map.entry("d", "D"),
-                    Map.entry("py2", "Python 2"),
-                    Map.entry("ctd", "Checktestdata"),
-                    Map.entry("viva", "VIVA"));
+    private static final Map<String, String> OTHERS = Map.ofEntries(
+            Map.entry("kt", "Kotlin"),
+            Map.entry("rs", "Rust"),
+            Map.entry("cs", "C#"),
+            Map.entry("js", "JavaScript"),
+            Map.entry("ts", "TypeScript"),
+            Map.entry("hs", "Haskell"),
+            Map.entry("rb", "Ruby"),
+            Map.entry("php", "PHP"),
+            Map.entry("ml", "OCaml"),
+            Map.entry("pas", "Pascal"),
+            Map.entry("scala", "Scala"),
+            Map.entry("sh", "Bash"),
+            Map.entry("lua", "Lua"),
+            Map.entry("pl", "Prolog or Perl"),
+            Map.entry("d", "D"),
+            Map.entry("py2", "Python 2"),
+            Map.entry("ctd", "Checktestdata"),
+            Map.entry("viva", "VIVA"));
 
     ProgramSource {
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
@@ -83,10 +82,9 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
         } else {
             for (PackageTree.Entry each : tree.entries(entry.path())) {
                 if (each.folder()) {
-                    throw new Unusable(
-                            each.path()
-                                    + " is a folder inside a program, which is not supported: put its"
-                                    + " files beside the others");
+                    throw new Unusable(each.path()
+                            + " is a folder inside a program, which is not supported: put its"
+                            + " files beside the others");
                 }
                 files.put(each.name(), tree.text(each.path()));
             }
@@ -111,9 +109,7 @@ record ProgramSource(String name, Spoken language, SortedMap<String, String> fil
         if (found.size() > 1) {
             return new Spoken.Other("several languages at once");
         }
-        return found.stream()
-                .findFirst()
-                .orElseGet(() -> new Spoken.Other("no language that its file names tell"));
+        return found.stream().findFirst().orElseGet(() -> new Spoken.Other("no language that its file names tell"));
     }
 
     /// What the name of one file tells.

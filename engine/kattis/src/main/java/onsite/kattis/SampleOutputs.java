@@ -22,10 +22,7 @@ final class SampleOutputs {
             if (tree.has(base + ".out")) {
                 outputs.add(new KattisPackage.OutputSample(test, tree.file(base + ".out"), true));
                 if (replaced) {
-                    findings.fault(
-                            base + ".out",
-                            0,
-                            "the output shown is also in .ans.statement: keep one");
+                    findings.fault(base + ".out", 0, "the output shown is also in .ans.statement: keep one");
                 }
             } else if (!replaced) {
                 outputs.add(new KattisPackage.OutputSample(test, test.answer(), true));

@@ -54,8 +54,7 @@ final class SubmissionsReader {
     }
 
     private static boolean isAbout(PackageTree.Entry file) {
-        return file.path().equals(FILE)
-                || file.name().toLowerCase(Locale.ROOT).startsWith("readme");
+        return file.path().equals(FILE) || file.name().toLowerCase(Locale.ROOT).startsWith("readme");
     }
 
     private List<KattisSubmission> in(PackageTree.Entry folder, Yaml settings) throws Unusable {
@@ -74,24 +73,20 @@ final class SubmissionsReader {
     private KattisSubmission submission(String folder, ProgramSource source, Yaml settings) {
         String path = folder + "/" + source.name();
         var said = new Said(folder);
-        settings.values()
-                .forEach((glob, value) -> {
-                    if (new Glob(glob).matches(path)) {
-                        said.take(glob, new Yaml(FILE, value.entries().orElse(Map.of()), findings));
-                    }
-                });
+        settings.values().forEach((glob, value) -> {
+            if (new Glob(glob).matches(path)) {
+                said.take(glob, new Yaml(FILE, value.entries().orElse(Map.of()), findings));
+            }
+        });
         String file = FOLDER + "/" + path;
         if (said.use.equals("upper")) {
-            findings.note(
-                    file
-                            + " has use_for_time_limit: upper, which is not used: no submission makes"
-                            + " the time limit shorter");
+            findings.note(file
+                    + " has use_for_time_limit: upper, which is not used: no submission makes"
+                    + " the time limit shorter");
         }
         Set<Verdict> annotated = Annotation.read(source, file, findings);
         requireAgreement(folder, file, annotated);
-        if (said.expectations.isEmpty()
-                && annotated.isEmpty()
-                && !folder.equals("partially_accepted")) {
+        if (said.expectations.isEmpty() && annotated.isEmpty() && !folder.equals("partially_accepted")) {
             findings.note(file + " is judged, and nothing says what it has to earn");
         }
         return new KattisSubmission(
@@ -128,9 +123,8 @@ final class SubmissionsReader {
         /// What has to exceed the time limit on some test bounds it from above (2025-09, Timelimit
         /// inference).
         boolean tooSlow() {
-            boolean required =
-                    expectations.values().stream()
-                            .anyMatch(expectation -> expectation.required().equals(TLE));
+            boolean required = expectations.values().stream()
+                    .anyMatch(expectation -> expectation.required().equals(TLE));
             return (required || use.equals("upper")) && !use.equals("false");
         }
 
@@ -141,10 +135,9 @@ final class SubmissionsReader {
                 case "lower" -> true;
                 case "upper", "false" -> false;
                 default ->
-                        metadata.format() == FormatVersion.VERSION_2025_09
-                                ? expectations.values().stream()
-                                        .anyMatch(Expectation::forbidsSlowness)
-                                : folder.equals("accepted");
+                    metadata.format() == FormatVersion.VERSION_2025_09
+                            ? expectations.values().stream().anyMatch(Expectation::forbidsSlowness)
+                            : folder.equals("accepted");
             };
         }
     }
@@ -155,17 +148,13 @@ final class SubmissionsReader {
         for (Language language : Language.values()) {
             if (Metadata.code(language).equals(code)) {
                 return new ProgramSource(
-                        source.name(),
-                        new ProgramSource.Spoken.Known(language),
-                        renamed(source.files(), language));
+                        source.name(), new ProgramSource.Spoken.Known(language), renamed(source.files(), language));
             }
         }
-        return new ProgramSource(
-                source.name(), new ProgramSource.Spoken.Other(code), source.files());
+        return new ProgramSource(source.name(), new ProgramSource.Spoken.Other(code), source.files());
     }
 
-    private static SortedMap<String, String> renamed(
-            SortedMap<String, String> files, Language language) {
+    private static SortedMap<String, String> renamed(SortedMap<String, String> files, Language language) {
         if (files.size() != 1) {
             return files;
         }
@@ -181,12 +170,9 @@ final class SubmissionsReader {
     /// The format asks something of each folder, and knows no `@EXPECTED_RESULTS@`: DOMjudge does.
     private void requireAgreement(String folder, String file, Set<Verdict> annotated) {
         Set<Verdict> possible = overall(folder);
-        boolean contradicts =
-                !possible.isEmpty()
-                        && !annotated.isEmpty()
-                        && annotated.stream()
-                                .map(Expectation::coarse)
-                                .noneMatch(possible::contains);
+        boolean contradicts = !possible.isEmpty()
+                && !annotated.isEmpty()
+                && annotated.stream().map(Expectation::coarse).noneMatch(possible::contains);
         if (contradicts) {
             findings.fault(
                     file,
@@ -214,16 +200,12 @@ final class SubmissionsReader {
     private Optional<Expectation> byFolder(String folder) {
         boolean legacy = metadata.format().isLegacy();
         return switch (folder) {
-            case "accepted" ->
-                    metadata.scoring() && legacy
-                            ? Optional.empty()
-                            : Optional.of(Expectation.of(AC, AC));
+            case "accepted" -> metadata.scoring() && legacy ? Optional.empty() : Optional.of(Expectation.of(AC, AC));
             case "rejected" -> Optional.of(Expectation.of(Expectation.ANY, union(WA, TLE, RTE)));
             case "wrong_answer" -> Optional.of(Expectation.of(union(AC, WA), WA));
             case "time_limit_exceeded" ->
-                    Optional.of(Expectation.of(legacy ? union(AC, WA, TLE) : union(AC, TLE), TLE));
-            case "run_time_error" ->
-                    Optional.of(Expectation.of(legacy ? Expectation.ANY : union(AC, RTE), RTE));
+                Optional.of(Expectation.of(legacy ? union(AC, WA, TLE) : union(AC, TLE), TLE));
+            case "run_time_error" -> Optional.of(Expectation.of(legacy ? Expectation.ANY : union(AC, RTE), RTE));
             case "brute_force" -> Optional.of(Expectation.of(union(AC, RTE, TLE), union(RTE, TLE)));
             default -> Optional.empty();
         };
@@ -238,51 +220,43 @@ final class SubmissionsReader {
         return all;
     }
 
-    private static final Set<String> KEYS =
-            Set.of(
-                    "language",
-                    "entrypoint",
-                    "authors",
-                    "model_solution",
-                    "permitted",
-                    "required",
-                    "score",
-                    "message",
-                    "use_for_time_limit");
+    private static final Set<String> KEYS = Set.of(
+            "language",
+            "entrypoint",
+            "authors",
+            "model_solution",
+            "permitted",
+            "required",
+            "score",
+            "message",
+            "use_for_time_limit");
 
     /// What one pattern asks: of all tests, and of those that further patterns in it name.
-    private Map<String, Expectation> expected(
-            String glob, Yaml own, Optional<Expectation> replaced) {
+    private Map<String, Expectation> expected(String glob, Yaml own, Optional<Expectation> replaced) {
         var expected = new LinkedHashMap<String, Expectation>();
         if (own.has("permitted") || own.has("required") || own.has("score") || own.has("message")) {
             expected.put(glob, expectation(Optional.empty(), own, replaced));
         }
-        own.values()
-                .forEach((key, value) -> {
-                    if (!KEYS.contains(key)) {
-                        if (value.isMapping()) {
-                            Yaml part = own.mapping(key);
-                            expected.put(
-                                    glob + ": " + key,
-                                    expectation(Optional.of(key), part, Optional.empty()));
-                        } else {
-                            findings.fault(value, FILE, key + " is not a key of submissions.yaml");
-                        }
-                    }
-                });
+        own.values().forEach((key, value) -> {
+            if (!KEYS.contains(key)) {
+                if (value.isMapping()) {
+                    Yaml part = own.mapping(key);
+                    expected.put(glob + ": " + key, expectation(Optional.of(key), part, Optional.empty()));
+                } else {
+                    findings.fault(value, FILE, key + " is not a key of submissions.yaml");
+                }
+            }
+        });
         return expected;
     }
 
-    private Expectation expectation(
-            Optional<String> tests, Yaml yaml, Optional<Expectation> replaced) {
+    private Expectation expectation(Optional<String> tests, Yaml yaml, Optional<Expectation> replaced) {
         return new Expectation(
                 tests,
                 verdicts(yaml, "permitted")
-                        .orElseGet(
-                                () -> replaced.map(Expectation::permitted).orElse(Expectation.ANY)),
+                        .orElseGet(() -> replaced.map(Expectation::permitted).orElse(Expectation.ANY)),
                 verdicts(yaml, "required")
-                        .orElseGet(
-                                () -> replaced.map(Expectation::required).orElse(Expectation.ANY)),
+                        .orElseGet(() -> replaced.map(Expectation::required).orElse(Expectation.ANY)),
                 score(yaml),
                 yaml.text("message"));
     }
@@ -303,8 +277,9 @@ final class SubmissionsReader {
     }
 
     private Optional<Expectation.Range> score(Yaml yaml) {
-        List<Double> bounds =
-                yaml.texts("score").stream().flatMap(text -> Numbers.parse(text).stream()).toList();
+        List<Double> bounds = yaml.texts("score").stream()
+                .flatMap(text -> Numbers.parse(text).stream())
+                .toList();
         if (bounds.isEmpty()) {
             if (yaml.has("score")) {
                 findings.block(FILE, 0, "score is no number, nor a list of two");

@@ -40,11 +40,10 @@ final class Talk {
     /// own: so it gets the time to come to it. One that waits for an answer waits on.
     void submissionEnded(int status) {
         if (status != 0 && last.get() != Side.SUBMISSION) {
-            var _ =
-                    validator
-                            .copy()
-                            .completeOnTimeout(0, PARTING_MILLIS, TimeUnit.MILLISECONDS)
-                            .join();
+            var _ = validator
+                    .copy()
+                    .completeOnTimeout(0, PARTING_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
         }
         first.compareAndSet(Side.NOBODY, Side.SUBMISSION);
     }

@@ -16,8 +16,7 @@ record TestCopies(Path folder, Path input, Path answer, String feedback) impleme
     static TestCopies of(PackagedTest test, Workplace place) throws IOException {
         Path folder = Files.createTempDirectory(BuildFolder.open(place.cache()), "test");
         folder.toFile().setExecutable(true, false);
-        String feedback =
-                place.sandbox().isolates() ? "/tmp/feedback/" : folder.resolve("feedback") + "/";
+        String feedback = place.sandbox().isolates() ? "/tmp/feedback/" : folder.resolve("feedback") + "/";
         return new TestCopies(
                 folder,
                 copy(test.input(), folder.resolve("test.in")),

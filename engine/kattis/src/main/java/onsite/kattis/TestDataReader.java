@@ -73,8 +73,7 @@ final class TestDataReader {
                 findings.block(
                         entry.path(),
                         0,
-                        "files beside standard input are not supported: submissions read standard"
-                                + " input only");
+                        "files beside standard input are not supported: submissions read standard" + " input only");
             } else if (entry.folder()) {
                 folders.add(entry.path());
             } else if (entry.endsIn(".in")) {
@@ -144,8 +143,7 @@ final class TestDataReader {
         for (String inner : level.folders()) {
             String settings = inner + "/test_group.yaml";
             if (tree.has(settings)) {
-                findings.block(
-                        settings, 0, "this folder is no group: only those directly in secret are");
+                findings.block(settings, 0, "this folder is no group: only those directly in secret are");
             }
             tests.addAll(flat(inner, handed, depth + 1));
         }
@@ -159,11 +157,10 @@ final class TestDataReader {
     }
 
     private TestNode.Group group(String folder, List<? extends TestNode> nodes, Handed handed) {
-        List<TestNode> inOrder =
-                nodes.stream()
-                        .<TestNode>map(node -> node)
-                        .sorted(Comparator.comparing(TestNode::name))
-                        .toList();
+        List<TestNode> inOrder = nodes.stream()
+                .<TestNode>map(node -> node)
+                .sorted(Comparator.comparing(TestNode::name))
+                .toList();
         return new TestNode.Group(name(folder), inOrder, grading(folder, handed));
     }
 
@@ -178,12 +175,10 @@ final class TestDataReader {
         if (!folder.startsWith(DATA + "/secret")) {
             return GradingFile.unscored(yaml, "only secret tests are scored", findings);
         }
-        return GradingFile.points(
-                yaml, metadata.format(), folder.equals(DATA + "/secret"), findings);
+        return GradingFile.points(yaml, metadata.format(), folder.equals(DATA + "/secret"), findings);
     }
 
-    private Optional<PackagedTest> test(
-            String folder, PackageTree.Entry input, Set<String> names, Handed around)
+    private Optional<PackagedTest> test(String folder, PackageTree.Entry input, Set<String> names, Handed around)
             throws Unusable {
         String base = folder + "/" + input.base();
         if (!names.contains(input.base() + ".ans")) {
@@ -194,15 +189,14 @@ final class TestDataReader {
         if (!metadata.format().isLegacy() && names.contains(input.base() + ".yaml")) {
             handed = around.withArguments(settings.ofTest(base));
         }
-        return Optional.of(
-                new PackagedTest(
-                        name(base),
-                        base.startsWith(DATA + "/sample/"),
-                        tree.file(input.path()),
-                        tree.file(base + ".ans"),
-                        handed.arguments(),
-                        handed.validatorArguments(),
-                        handed.inputArguments()));
+        return Optional.of(new PackagedTest(
+                name(base),
+                base.startsWith(DATA + "/sample/"),
+                tree.file(input.path()),
+                tree.file(base + ".ans"),
+                handed.arguments(),
+                handed.validatorArguments(),
+                handed.inputArguments()));
     }
 
     private static String name(String path) {
@@ -248,8 +242,7 @@ final class TestDataReader {
         return invalidInputs(DATA + "/invalid_input", none, 1);
     }
 
-    private List<KattisPackage.InvalidInput> invalidInputs(String folder, Handed around, int depth)
-            throws Unusable {
+    private List<KattisPackage.InvalidInput> invalidInputs(String folder, Handed around, int depth) throws Unusable {
         var inputs = new ArrayList<KattisPackage.InvalidInput>();
         if (!tree.hasFolder(folder)) {
             return inputs;
@@ -260,9 +253,7 @@ final class TestDataReader {
         Handed handed = settings(folder, around);
         for (PackageTree.Entry entry : tree.entries(folder)) {
             if (entry.folder() && entry.name().endsWith(".files")) {
-                findings.note(
-                        entry.path()
-                                + " is not used: files beside standard input are not supported");
+                findings.note(entry.path() + " is not used: files beside standard input are not supported");
             } else if (entry.folder()) {
                 inputs.addAll(invalidInputs(entry.path(), handed, depth + 1));
             } else if (entry.endsIn(".in")) {
@@ -272,21 +263,14 @@ final class TestDataReader {
         return inputs;
     }
 
-    private KattisPackage.InvalidInput invalidInput(
-            String base, PackageTree.Entry input, Handed around) throws Unusable {
+    private KattisPackage.InvalidInput invalidInput(String base, PackageTree.Entry input, Handed around)
+            throws Unusable {
         Handed handed = around;
         if (!metadata.format().isLegacy()) {
             handed = around.withArguments(settings.ofTest(base));
         }
         Path file = tree.file(input.path());
         return new KattisPackage.InvalidInput(
-                new PackagedTest(
-                        name(base),
-                        false,
-                        file,
-                        file,
-                        handed.arguments(),
-                        Map.of(),
-                        handed.inputArguments()));
+                new PackagedTest(name(base), false, file, file, handed.arguments(), Map.of(), handed.inputArguments()));
     }
 }

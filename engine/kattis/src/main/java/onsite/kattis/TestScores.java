@@ -26,12 +26,10 @@ final class TestScores {
     }
 
     /// A submission that crashed is not the validator's doing, whatever it had written by then.
-    private static void requireAllowed(TestOutcome outcome, Grading.Aggregation aggregation)
-            throws Unusable {
+    private static void requireAllowed(TestOutcome outcome, Grading.Aggregation aggregation) throws Unusable {
         boolean rejected = outcome.verdict() == Verdict.WRONG_ANSWER;
         if (!rejected && !outcome.accepted()
-                || !outcome.feedback().containsKey(SCORE)
-                        && !outcome.feedback().containsKey(MULTIPLIER)) {
+                || !outcome.feedback().containsKey(SCORE) && !outcome.feedback().containsKey(MULTIPLIER)) {
             return;
         }
         String name = outcome.test().name();
@@ -39,8 +37,7 @@ final class TestScores {
             throw new Unusable("the validator rejected " + name + " and gave a score all the same");
         }
         if (aggregation == Grading.Aggregation.PASS_FAIL) {
-            throw new Unusable(
-                    "the validator gave " + name + " a score, and its group is pass-fail");
+            throw new Unusable("the validator gave " + name + " a score, and its group is pass-fail");
         }
     }
 
@@ -52,41 +49,36 @@ final class TestScores {
             throw new Unusable("the validator gave " + name + " a score and a multiplier");
         }
         if (Double.isInfinite(max) && score.isEmpty()) {
-            throw new Unusable(
-                    "the validator gave no score for " + name + ", whose score is unbounded");
+            throw new Unusable("the validator gave no score for " + name + ", whose score is unbounded");
         }
         if (share.isPresent() && share.get() > 1) {
             throw new Unusable("the multiplier " + share.get() + " for " + name + " is above 1");
         }
         if (score.isPresent() && score.get() > max + 1e-9) {
-            throw new Unusable(
-                    "the score "
-                            + Numbers.shown(score.get())
-                            + " of "
-                            + name
-                            + " is above its maximum "
-                            + Numbers.shown(max));
+            throw new Unusable("the score "
+                    + Numbers.shown(score.get())
+                    + " of "
+                    + name
+                    + " is above its maximum "
+                    + Numbers.shown(max));
         }
         return score.orElseGet(() -> share.map(factor -> factor * max).orElse(max));
     }
 
-    private static Optional<Double> number(TestOutcome outcome, String file, double min)
-            throws Unusable {
+    private static Optional<Double> number(TestOutcome outcome, String file, double min) throws Unusable {
         String text = outcome.feedback().get(file);
         if (text == null) {
             return Optional.empty();
         }
-        Optional<Double> number =
-                Numbers.parse(text.strip()).filter(n -> n >= min && Double.isFinite(n));
+        Optional<Double> number = Numbers.parse(text.strip()).filter(n -> n >= min && Double.isFinite(n));
         if (number.isEmpty()) {
-            throw new Unusable(
-                    "the validator wrote '"
-                            + (text.length() > 40 ? text.substring(0, 40) + "…" : text.strip())
-                            + "' into "
-                            + file
-                            + " for "
-                            + outcome.test().name()
-                            + ", which isn't a score");
+            throw new Unusable("the validator wrote '"
+                    + (text.length() > 40 ? text.substring(0, 40) + "…" : text.strip())
+                    + "' into "
+                    + file
+                    + " for "
+                    + outcome.test().name()
+                    + ", which isn't a score");
         }
         return number;
     }

@@ -30,63 +30,52 @@ final class TimeDistances {
         if (submission.forTimeLimit()) {
             return tooClose(walk, stated.get());
         }
-        return submission.tooSlow()
-                ? notSlowEnough(submission, language, walk, stated.get())
-                : Optional.empty();
+        return submission.tooSlow() ? notSlowEnough(submission, language, walk, stated.get()) : Optional.empty();
     }
 
     private Optional<String> tooClose(Walk walk, Duration stated) {
-        long slowest =
-                walk.outcomes().stream()
-                        .filter(outcome -> outcome.verdict() != Verdict.TIME_LIMIT_EXCEEDED)
-                        .mapToLong(TestOutcome::cpuMicros)
-                        .max()
-                        .orElse(0);
+        long slowest = walk.outcomes().stream()
+                .filter(outcome -> outcome.verdict() != Verdict.TIME_LIMIT_EXCEEDED)
+                .mapToLong(TestOutcome::cpuMicros)
+                .max()
+                .orElse(0);
         double factor = session.pack().limits().timeFactor();
         if (slowest * factor <= stated.toNanos() / 1e3) {
             return Optional.empty();
         }
-        return Optional.of(
-                "takes "
-                        + Crash.shown(Duration.ofNanos(slowest * 1_000))
-                        + " of CPU time, and the time limit of "
-                        + Crash.shown(stated)
-                        + " has to be at least "
-                        + Numbers.shown(factor)
-                        + " times that");
+        return Optional.of("takes "
+                + Crash.shown(Duration.ofNanos(slowest * 1_000))
+                + " of CPU time, and the time limit of "
+                + Crash.shown(stated)
+                + " has to be at least "
+                + Numbers.shown(factor)
+                + " times that");
     }
 
     /// Runs the tests that took too long once more, under a limit at the distance that is asked
     /// for, until one takes too long again.
-    private Optional<String> notSlowEnough(
-            KattisSubmission submission, Language language, Walk walk, Duration stated)
+    private Optional<String> notSlowEnough(KattisSubmission submission, Language language, Walk walk, Duration stated)
             throws IOException, InterruptedException {
-        List<PackagedTest> slow =
-                walk.outcomes().stream()
-                        .filter(outcome -> outcome.verdict() == Verdict.TIME_LIMIT_EXCEEDED)
-                        .map(TestOutcome::test)
-                        .toList();
+        List<PackagedTest> slow = walk.outcomes().stream()
+                .filter(outcome -> outcome.verdict() == Verdict.TIME_LIMIT_EXCEEDED)
+                .map(TestOutcome::test)
+                .toList();
         double factor = session.pack().limits().tleFactor();
         if (slow.isEmpty() || exceeds(times(stated, factor), submission, language, slow)) {
             return Optional.empty();
         }
-        return Optional.of(
-                "has to exceed the time limit of "
-                        + Crash.shown(stated)
-                        + " "
-                        + Numbers.shown(factor)
-                        + " times over, and takes less on every test");
+        return Optional.of("has to exceed the time limit of "
+                + Crash.shown(stated)
+                + " "
+                + Numbers.shown(factor)
+                + " times over, and takes less on every test");
     }
 
     private static Duration times(Duration duration, double factor) {
         return Duration.ofNanos((long) (duration.toNanos() * factor));
     }
 
-    private boolean exceeds(
-            Duration limit,
-            KattisSubmission submission,
-            Language language,
-            List<PackagedTest> tests)
+    private boolean exceeds(Duration limit, KattisSubmission submission, Language language, List<PackagedTest> tests)
             throws IOException, InterruptedException {
         var build = session.build(language, submission.source().files(), submission.entry());
         if (!(build instanceof Compilation.Done(var program))) {

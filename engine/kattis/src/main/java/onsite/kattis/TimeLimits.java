@@ -26,8 +26,7 @@ final class TimeLimits {
     }
 
     /// @param notes receives a sentence where the limit is a guess
-    Duration of(KattisSession session, List<String> notes)
-            throws IOException, InterruptedException {
+    Duration of(KattisSession session, List<String> notes) throws IOException, InterruptedException {
         KattisLimits limits = session.pack().limits();
         if (limits.time().isPresent()) {
             return limits.time().get();
@@ -42,10 +41,9 @@ final class TimeLimits {
         var tooSlow = new ArrayList<String>();
         Optional<Long> slowest = slowestMicros(session, tooSlow);
         if (slowest.isEmpty()) {
-            notes.add(
-                    "no accepted submission in Java, Python or Go says how long a test may take: "
-                            + Crash.shown(UNKNOWN)
-                            + " of CPU time are given");
+            notes.add("no accepted submission in Java, Python or Go says how long a test may take: "
+                    + Crash.shown(UNKNOWN)
+                    + " of CPU time are given");
             return UNKNOWN;
         }
         var limit = new Limit(limit(limits, slowest.get()), tooSlow);
@@ -72,14 +70,12 @@ final class TimeLimits {
 
     private static Optional<Limit> read(Path remembered) {
         try {
-            List<String> lines =
-                    Files.exists(remembered) ? Files.readAllLines(remembered) : List.of();
+            List<String> lines = Files.exists(remembered) ? Files.readAllLines(remembered) : List.of();
             return lines.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(
-                            new Limit(
-                                    Duration.ofMillis(Long.parseLong(lines.getFirst().strip())),
-                                    lines.subList(1, lines.size())));
+                    : Optional.of(new Limit(
+                            Duration.ofMillis(Long.parseLong(lines.getFirst().strip())),
+                            lines.subList(1, lines.size())));
         } catch (IOException | NumberFormatException e) {
             return Optional.empty(); // it is measured anew
         }
@@ -90,8 +86,7 @@ final class TimeLimits {
         var times = new ArrayList<Long>();
         for (KattisSubmission submission : session.pack().submissions()) {
             if (submission.forTimeLimit()
-                    && submission.source().language()
-                            instanceof ProgramSource.Spoken.Known(var language)
+                    && submission.source().language() instanceof ProgramSource.Spoken.Known(var language)
                     && place.languages().of(language).missing().isEmpty()) {
                 slowest(submission.path(), outcomes(session, submission, language), tooSlow)
                         .ifPresent(times::add);
@@ -100,8 +95,7 @@ final class TimeLimits {
         return times.stream().max(Long::compare);
     }
 
-    private static List<TestOutcome> outcomes(
-            KattisSession session, KattisSubmission submission, Language language)
+    private static List<TestOutcome> outcomes(KattisSession session, KattisSubmission submission, Language language)
             throws IOException, InterruptedException {
         var build = session.build(language, submission.source().files(), submission.entry());
         if (!(build instanceof Compilation.Done(var program))) {
@@ -120,20 +114,17 @@ final class TimeLimits {
         outcomes.stream()
                 .filter(TimeLimits::wasTooSlow)
                 .findFirst()
-                .ifPresent(outcome ->
-                        tooSlow.add(
-                                "submissions/"
-                                        + path
-                                        + " takes longer than "
-                                        + Crash.shown(LONGEST)
-                                        + " on "
-                                        + outcome.test().name()
-                                        + ", and the time limit is reckoned as if it took that"));
+                .ifPresent(outcome -> tooSlow.add("submissions/"
+                        + path
+                        + " takes longer than "
+                        + Crash.shown(LONGEST)
+                        + " on "
+                        + outcome.test().name()
+                        + ", and the time limit is reckoned as if it took that"));
         return outcomes.stream()
-                .map(outcome ->
-                        wasTooSlow(outcome)
-                                ? Math.max(LONGEST.toMillis() * 1_000, outcome.cpuMicros())
-                                : outcome.cpuMicros())
+                .map(outcome -> wasTooSlow(outcome)
+                        ? Math.max(LONGEST.toMillis() * 1_000, outcome.cpuMicros())
+                        : outcome.cpuMicros())
                 .max(Long::compare);
     }
 

@@ -35,11 +35,7 @@ final class Validator implements AutoCloseable {
     private final Workplace place;
 
     private Validator(
-            String name,
-            StandardProgram program,
-            StandardRunner runner,
-            KattisLimits limits,
-            Workplace place) {
+            String name, StandardProgram program, StandardRunner runner, KattisLimits limits, Workplace place) {
         this.name = name;
         this.program = program;
         this.runner = runner;
@@ -50,45 +46,36 @@ final class Validator implements AutoCloseable {
     /// @throws Unusable if it is in a language that is missing here, or can't be compiled
     static Validator build(ProgramSource source, KattisPackage.Contents pack, Workplace place)
             throws Unusable, IOException, InterruptedException {
-        StandardLanguage language =
-                switch (source.language()) {
-                    case ProgramSource.Spoken.Known(var known) -> place.languages().of(known);
-                    case ProgramSource.Spoken.C c -> place.languages().c();
-                    case ProgramSource.Spoken.Cpp cpp -> place.languages().cpp();
-                    case ProgramSource.Spoken.Other(String label) ->
-                            throw new Unusable(
-                                    "the validator "
-                                            + source.name()
-                                            + " is in "
-                                            + label
-                                            + ", which is not supported");
-                };
+        StandardLanguage language = switch (source.language()) {
+            case ProgramSource.Spoken.Known(var known) -> place.languages().of(known);
+            case ProgramSource.Spoken.C c -> place.languages().c();
+            case ProgramSource.Spoken.Cpp cpp -> place.languages().cpp();
+            case ProgramSource.Spoken.Other(String label) ->
+                throw new Unusable("the validator " + source.name() + " is in " + label + ", which is not supported");
+        };
         Optional<String> missing = language.missing();
         if (missing.isPresent()) {
-            throw new Unusable(
-                    "the validator "
-                            + source.name()
-                            + " is in "
-                            + source.label()
-                            + ", which is not supported on this machine: "
-                            + missing.get());
+            throw new Unusable("the validator "
+                    + source.name()
+                    + " is in "
+                    + source.label()
+                    + ", which is not supported on this machine: "
+                    + missing.get());
         }
         return switch (language.build(
                 pack.constants().in(source.files()),
                 Optional.empty(),
                 pack.limits().validationMemoryBytes())) {
             case Compilation.Done(StandardProgram program) ->
-                    new Validator(source.name(), program, place.runner(), pack.limits(), place);
+                new Validator(source.name(), program, place.runner(), pack.limits(), place);
             case Compilation.Rejected(List<CompilerMessage> messages) ->
-                    throw new Unusable(
-                            "the validator "
-                                    + source.name()
-                                    + " can't be compiled: "
-                                    + messages.stream()
-                                            .limit(3)
-                                            .map(m ->
-                                                    m.file() + ":" + m.line() + ": " + m.message())
-                                            .collect(Collectors.joining("; ")));
+                throw new Unusable("the validator "
+                        + source.name()
+                        + " can't be compiled: "
+                        + messages.stream()
+                                .limit(3)
+                                .map(m -> m.file() + ":" + m.line() + ": " + m.message())
+                                .collect(Collectors.joining("; ")));
         };
     }
 
@@ -109,11 +96,12 @@ final class Validator implements AutoCloseable {
     }
 
     /// Talks with a submission.
-    Interaction talk(PackagedTest test, Launch submission)
-            throws IOException, InterruptedException {
+    Interaction talk(PackagedTest test, Launch submission) throws IOException, InterruptedException {
         try (TestCopies copies = TestCopies.of(test, place)) {
             return Interaction.of(
-                    runner, submission, launch(test, copies, submission.allowance().wall()));
+                    runner,
+                    submission,
+                    launch(test, copies, submission.allowance().wall()));
         }
     }
 
@@ -121,9 +109,7 @@ final class Validator implements AutoCloseable {
     Optional<String> refusal(PackagedTest test) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(test.inputArguments(ProgramSource.baseName(name)));
         arguments.addAll(test.arguments());
-        var launch =
-                new Launch(
-                        program, arguments, List.of(), Optional.empty(), allowance(Duration.ZERO));
+        var launch = new Launch(program, arguments, List.of(), Optional.empty(), allowance(Duration.ZERO));
         StandardRun run = runner.run(launch, Feed.of(test.input()));
         if (run.endedByItself() && run.exit().status() == ACCEPTS) {
             return Optional.empty();
@@ -133,8 +119,7 @@ final class Validator implements AutoCloseable {
     }
 
     private Launch launch(PackagedTest test, TestCopies copies, Duration besides) {
-        var arguments =
-                new ArrayList<>(List.of(INPUT.toString(), ANSWER.toString(), copies.feedback()));
+        var arguments = new ArrayList<>(List.of(INPUT.toString(), ANSWER.toString(), copies.feedback()));
         arguments.addAll(test.validatorArguments(ProgramSource.baseName(name)));
         return new Launch(
                 program,
@@ -174,14 +159,11 @@ final class Validator implements AutoCloseable {
     private String how(StandardRun run) {
         return switch (run.ending()) {
             case COMPLETE, DIED ->
-                    run.exit().signalled()
-                            ? "was ended by signal " + run.exit().signal()
-                            : "ended with status "
-                                    + run.exit().status()
-                                    + ", and only 42 and 43 are answers";
+                run.exit().signalled()
+                        ? "was ended by signal " + run.exit().signal()
+                        : "ended with status " + run.exit().status() + ", and only 42 and 43 are answers";
             case CPU, WALL, FAILED -> "did not end within " + Crash.shown(limits.validationTime());
-            case OUTPUT, ANSWERS ->
-                    "wrote more than " + (limits.validationOutputBytes() >> 20) + " MiB";
+            case OUTPUT, ANSWERS -> "wrote more than " + (limits.validationOutputBytes() >> 20) + " MiB";
             case MEMORY -> "held more than " + (limits.validationMemoryBytes() >> 20) + " MiB";
         };
     }

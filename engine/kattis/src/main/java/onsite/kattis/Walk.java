@@ -28,12 +28,7 @@ final class Walk {
 
     /// @param everyTest run them all, whatever fails
     /// @param done told each outcome
-    Walk(
-            TestNode.Group all,
-            boolean scoring,
-            boolean everyTest,
-            Runs runs,
-            Consumer<TestOutcome> done) {
+    Walk(TestNode.Group all, boolean scoring, boolean everyTest, Runs runs, Consumer<TestOutcome> done) {
         this.all = all;
         this.scoring = scoring;
         this.everyTest = everyTest;
@@ -82,11 +77,10 @@ final class Walk {
             if (over) {
                 return false;
             }
-            boolean accepted =
-                    switch (node) {
-                        case PackagedTest test -> test(test);
-                        case TestNode.Group inner -> group(inner);
-                    };
+            boolean accepted = switch (node) {
+                case PackagedTest test -> test(test);
+                case TestNode.Group inner -> group(inner);
+            };
             allAccepted &= accepted;
             any |= accepted;
             if (!accepted && !everyTest && stops(group) && !isIgnored(group, node)) {
@@ -94,9 +88,7 @@ final class Walk {
             }
         }
         return group.grading() instanceof Grading.Flags flags
-                ? flags.verdict() == Grading.VerdictMode.ALWAYS_ACCEPT
-                        || flags.anyAccepted() && any
-                        || allAccepted
+                ? flags.verdict() == Grading.VerdictMode.ALWAYS_ACCEPT || flags.anyAccepted() && any || allAccepted
                 : allAccepted;
     }
 
@@ -112,8 +104,7 @@ final class Walk {
     private boolean stops(TestNode.Group group) {
         return switch (group.grading()) {
             case Grading.Flags flags -> flags.stopsAtFailure();
-            case Grading.Points points ->
-                    !scoring || points.aggregation() != Grading.Aggregation.SUM;
+            case Grading.Points points -> !scoring || points.aggregation() != Grading.Aggregation.SUM;
         };
     }
 
@@ -128,11 +119,9 @@ final class Walk {
     /// Whether all tests that a group requires were run and passed.
     private boolean met(Grading.Points points) {
         return points.requires().stream()
-                .allMatch(required ->
-                        all.tests()
-                                .filter(test -> within(test.name(), required))
-                                .allMatch(test ->
-                                        of(test).filter(TestOutcome::accepted).isPresent()));
+                .allMatch(required -> all.tests()
+                        .filter(test -> within(test.name(), required))
+                        .allMatch(test -> of(test).filter(TestOutcome::accepted).isPresent()));
     }
 
     private static boolean within(String test, String group) {

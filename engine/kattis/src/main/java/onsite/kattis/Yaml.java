@@ -28,7 +28,8 @@ record Yaml(String file, Map<String, YamlValue> values, Findings findings) {
             String text = constants.in(tree.text(file));
             return new Yaml(
                     file,
-                    YamlFile.read(text, "the file", List.of(), findings.in(file)).orElse(Map.of()),
+                    YamlFile.read(text, "the file", List.of(), findings.in(file))
+                            .orElse(Map.of()),
                     findings);
         } catch (Unusable e) {
             findings.block(file, e);
@@ -45,15 +46,13 @@ record Yaml(String file, Map<String, YamlValue> values, Findings findings) {
     /// The same where most keys say nothing about verdicts: only those are refused that are spelt
     /// like a deciding one, and the others are faults.
     void requireKnown(Set<String> keys, String of, Set<String> deciding) {
-        unknown(keys)
-                .forEach((key, value) -> {
-                    if (deciding.stream().anyMatch(each -> Wording.isSlipOf(key, each))) {
-                        refuse(key, value, of);
-                    } else {
-                        findings.fault(
-                                value, file, key + " is not a key of " + of + ": leave it out");
-                    }
-                });
+        unknown(keys).forEach((key, value) -> {
+            if (deciding.stream().anyMatch(each -> Wording.isSlipOf(key, each))) {
+                refuse(key, value, of);
+            } else {
+                findings.fault(value, file, key + " is not a key of " + of + ": leave it out");
+            }
+        });
     }
 
     private Map<String, YamlValue> unknown(Set<String> keys) {

@@ -14,20 +14,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// Validators in C and C++ are compiled as what they are.
 @Tag("slow")
 class CompiledValidatorsTest {
-    @TempDir private Path parent = Path.of("");
+    @TempDir
+    private Path parent = Path.of("");
 
     private WrittenKattisPackage withoutValidator() {
         return new WrittenKattisPackage(parent).validator("").delete("output_validators/v.py");
     }
 
-    private static void assertAccepts(WrittenKattisPackage written)
-            throws IOException, InterruptedException {
-        KattisJudgement judgement =
-                KattisPackagesTest.judged(
-                        written.read().pack().orElseThrow(),
-                        Language.PYTHON,
-                        "echo.py",
-                        "print(input())\n");
+    private static void assertAccepts(WrittenKattisPackage written) throws IOException, InterruptedException {
+        KattisJudgement judgement = KattisPackagesTest.judged(
+                written.read().pack().orElseThrow(), Language.PYTHON, "echo.py", "print(input())\n");
 
         assertThat(judgement.verdict())
                 .as(judgement.failure().map(Judgement.Failure::message).orElse(""))
@@ -36,11 +32,7 @@ class CompiledValidatorsTest {
 
     @Test
     void cMayDoWhatCppMayNot() throws IOException, InterruptedException {
-        assertAccepts(
-                withoutValidator()
-                        .write(
-                                "output_validators/v.c",
-                                """
+        assertAccepts(withoutValidator().write("output_validators/v.c", """
                                 #include <math.h>
                                 #include <stdlib.h>
 
@@ -55,11 +47,7 @@ class CompiledValidatorsTest {
 
     @Test
     void cppMayUseTheStandardOf2020() throws IOException, InterruptedException {
-        assertAccepts(
-                withoutValidator()
-                        .write(
-                                "output_validators/v.cpp",
-                                """
+        assertAccepts(withoutValidator().write("output_validators/v.cpp", """
                                 #include <concepts>
                                 #include <ranges>
 
@@ -70,11 +58,7 @@ class CompiledValidatorsTest {
 
     @Test
     void cppMayUseWhatTheStandardOf2020Took() throws IOException, InterruptedException {
-        assertAccepts(
-                withoutValidator()
-                        .write(
-                                "output_validators/v.cpp",
-                                """
+        assertAccepts(withoutValidator().write("output_validators/v.cpp", """
                                 int main() {
                                     int requires = 42;
                                     return requires;
@@ -84,11 +68,8 @@ class CompiledValidatorsTest {
 
     @Test
     void cBesideCppIsCompiledAsCpp() throws IOException, InterruptedException {
-        assertAccepts(
-                withoutValidator()
-                        .write(
-                                "output_validators/v/main.cpp",
-                                "int answer();\nint main() { return answer(); }\n")
-                        .write("output_validators/v/answer.c", "int answer() { return 42; }\n"));
+        assertAccepts(withoutValidator()
+                .write("output_validators/v/main.cpp", "int answer();\nint main() { return answer(); }\n")
+                .write("output_validators/v/answer.c", "int answer() { return 42; }\n"));
     }
 }

@@ -24,13 +24,12 @@ class DefaultValidatorTest {
     }
 
     private static Captured bytes(String text) {
-        return new Captured(
-                text.replace("\\n", "\n")
-                        .replace("\\t", "\t")
-                        .replace("\\v", "\u000b")
-                        .replace("\\f", "\f")
-                        .replace("\\r", "\r")
-                        .getBytes(StandardCharsets.UTF_8));
+        return new Captured(text.replace("\\n", "\n")
+                .replace("\\t", "\t")
+                .replace("\\v", "\u000b")
+                .replace("\\f", "\f")
+                .replace("\\r", "\r")
+                .getBytes(StandardCharsets.UTF_8));
     }
 
     @ParameterizedTest
@@ -42,8 +41,7 @@ class DefaultValidatorTest {
                 "'a\\n b\\n'   | 'a\\nb\\n'  | line 2: the white space is",
                 "'a\\n\\nb\\n'  | 'a\\nb\\n'  | line 2: the white space is",
             })
-    void whiteSpaceIsDifferentInTheLineWhereTheDifferenceIs(
-            String output, String answer, String message) {
+    void whiteSpaceIsDifferentInTheLineWhereTheDifferenceIs(String output, String answer, String message) {
         assertThat(mismatch("space_change_sensitive", output, answer).orElseThrow())
                 .startsWith(message);
     }
@@ -109,10 +107,8 @@ class DefaultValidatorTest {
 
     @Test
     void mismatchNamesTheLineAndBothWords() {
-        assertThat(mismatch("", "1\n2\nthree\n", "1\n2\n3\n"))
-                .hasValue("line 3: 'three' where '3' is expected");
-        assertThat(mismatch("", "1\n", "1\n2\n"))
-                .hasValue("line 2: the output ends where '2' is expected");
+        assertThat(mismatch("", "1\n2\nthree\n", "1\n2\n3\n")).hasValue("line 3: 'three' where '3' is expected");
+        assertThat(mismatch("", "1\n", "1\n2\n")).hasValue("line 2: the output ends where '2' is expected");
     }
 
     @ParameterizedTest
@@ -143,7 +139,8 @@ class DefaultValidatorTest {
         byte[] binary = {(byte) 0xff, (byte) 0xfe, ' ', 0};
         var flags = new DefaultValidator(false, false, -1, -1);
 
-        assertThat(flags.mismatch(new Captured(binary), new Captured(binary.clone()))).isEmpty();
+        assertThat(flags.mismatch(new Captured(binary), new Captured(binary.clone())))
+                .isEmpty();
         assertThat(flags.mismatch(new Captured(binary), bytes("x y"))).isPresent();
     }
 }

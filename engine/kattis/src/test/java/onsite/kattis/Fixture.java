@@ -16,8 +16,7 @@ final class Fixture {
         Path cache = Path.of("target/judge").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         try {
-            Workshop workshop =
-                    Workshop.open(WorkshopSettings.in(cache).withToolchains(toolchains));
+            Workshop workshop = Workshop.open(WorkshopSettings.in(cache).withToolchains(toolchains));
             Runtime.getRuntime().addShutdownHook(new Thread(workshop::close));
             return workshop;
         } catch (IOException e) {

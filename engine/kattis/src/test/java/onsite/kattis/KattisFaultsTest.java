@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Whatever of a package is not taken as it stands is named, and refused where a verdict could
 /// depend on it.
 class KattisFaultsTest {
-    @TempDir private Path parent = Path.of("");
+    @TempDir
+    private Path parent = Path.of("");
 
     private WrittenKattisPackage written() {
         return new WrittenKattisPackage(parent);
@@ -34,11 +35,7 @@ class KattisFaultsTest {
         return written()
                 .write(
                         "problem.yaml",
-                        "problem_format_version: "
-                                + version
-                                + "\nname: Echo\nuuid: \"1\"\n"
-                                + line
-                                + "\n");
+                        "problem_format_version: " + version + "\nname: Echo\nuuid: \"1\"\n" + line + "\n");
     }
 
     @ParameterizedTest
@@ -58,8 +55,7 @@ class KattisFaultsTest {
     @Test
     void anUnknownKeyBesideTheTestsIsRefused() {
         refused(
-                recent("2025-09", "type: scoring")
-                        .write("data/secret/test_group.yaml", "score_agregation: min\n"),
+                recent("2025-09", "type: scoring").write("data/secret/test_group.yaml", "score_agregation: min\n"),
                 "score_agregation is not a key of test_group.yaml in this version of the format, and"
                         + " could change a verdict");
         refused(
@@ -72,9 +68,7 @@ class KattisFaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"data/secret/2 b.in", "data/secret/n=3.in", "data/secret/a+b.ans"})
     void aTestThatItsNameWouldHideIsRefused(String test) {
-        refused(
-                written().write(test, "x\n"),
-                test + ": the name has characters that the format does not allow");
+        refused(written().write(test, "x\n"), test + ": the name has characters that the format does not allow");
         refused(
                 recent("2023-07-draft", "").write("data/secret/group 1/1.in", "x\n"),
                 "data/secret/group 1: the name has characters");
@@ -82,13 +76,13 @@ class KattisFaultsTest {
 
     @Test
     void aTestThatItsNameHidesIsNotedWhereTheFormatLeavesItOut() {
-        KattisReading reading = recent("2025-09", "").write("data/secret/2 b.in", "x\n").read();
+        KattisReading reading =
+                recent("2025-09", "").write("data/secret/2 b.in", "x\n").read();
 
         assertThat(reading.faults()).isEmpty();
         assertThat(reading.notes())
-                .containsExactly(
-                        "data/secret/2 b.in is left out: the name has characters that the format does"
-                                + " not allow: use letters, digits, '_', '-' and '.'");
+                .containsExactly("data/secret/2 b.in is left out: the name has characters that the format does"
+                        + " not allow: use letters, digits, '_', '-' and '.'");
     }
 
     @Test
@@ -103,8 +97,7 @@ class KattisFaultsTest {
 
     @Test
     void whatPythonLeavesBehindIsNoSubmission() {
-        WrittenKattisPackage written =
-                written().write("submissions/accepted/__pycache__/echo.cpython-313.pyc", "");
+        WrittenKattisPackage written = written().write("submissions/accepted/__pycache__/echo.cpython-313.pyc", "");
 
         assertThat(contents(written).submissions())
                 .extracting(KattisSubmission::path)
@@ -115,8 +108,7 @@ class KattisFaultsTest {
     void aMissingStatementIsAFault() {
         faulty(
                 written().delete("problem_statement/problem.tex"),
-                "problem_statement: there is no problem statement: put problem.en.tex, .md or .pdf"
-                        + " there");
+                "problem_statement: there is no problem statement: put problem.en.tex, .md or .pdf" + " there");
         faulty(
                 recent("2025-09", "").delete("statement/problem.en.md"),
                 "statement: there is no problem statement: put problem.en.tex, .md or .pdf there");
@@ -125,9 +117,7 @@ class KattisFaultsTest {
     @Test
     void aSubmissionOutsideOfTheFoldersIsAFault() {
         faulty(
-                written()
-                        .write("submissions/README.md", "About\n")
-                        .write("submissions/x.py", "print(1)\n"),
+                written().write("submissions/README.md", "About\n").write("submissions/x.py", "print(1)\n"),
                 "submissions/x.py: a submission lies in a folder that says what it has to earn, such"
                         + " as accepted: put it there");
     }
@@ -139,18 +129,11 @@ class KattisFaultsTest {
         "time_limit_exceeded, RUN-ERROR, Run-Time Error, Wrong Answer or Time Limit Exceeded",
         "partially_accepted, TIMELIMIT, Time Limit Exceeded, Accepted",
     })
-    void anAnnotationThatContradictsItsFolderIsAFault(
-            String folder, String word, String said, String asked) {
+    void anAnnotationThatContradictsItsFolderIsAFault(String folder, String word, String said, String asked) {
         String file = "submissions/" + folder + "/contra.py";
         faulty(
                 written().write(file, "# @EXPECTED_RESULTS@: " + word + "\n"),
-                file
-                        + ": @EXPECTED_RESULTS@ says "
-                        + said
-                        + ", and the folder "
-                        + folder
-                        + " asks for "
-                        + asked);
+                file + ": @EXPECTED_RESULTS@ says " + said + ", and the folder " + folder + " asks for " + asked);
     }
 
     @ParameterizedTest
@@ -162,23 +145,15 @@ class KattisFaultsTest {
         "other, COMPILER-ERROR",
     })
     void anAnnotationThatAgreesWithItsFolderIsNone(String folder, String word) {
-        contents(
-                written()
-                        .write(
-                                "submissions/" + folder + "/agrees.py",
-                                "# @EXPECTED_RESULTS@: " + word + "\n"));
+        contents(written().write("submissions/" + folder + "/agrees.py", "# @EXPECTED_RESULTS@: " + word + "\n"));
     }
 
     @Test
     void theLanguageOfASubmissionCanBeNamed() {
-        KattisPackage.Contents contents =
-                contents(
-                        recent("2025-09", "")
-                                .write("submissions/accepted/b.txt", "print(input())\n")
-                                .write("submissions/accepted/c.py", "")
-                                .write(
-                                        "submissions/submissions.yaml",
-                                        """
+        KattisPackage.Contents contents = contents(recent("2025-09", "")
+                .write("submissions/accepted/b.txt", "print(input())\n")
+                .write("submissions/accepted/c.py", "")
+                .write("submissions/submissions.yaml", """
                                         accepted/b.txt: {language: python3}
                                         accepted/c.py: {language: kotlin}
                                         """));
@@ -192,10 +167,7 @@ class KattisFaultsTest {
     @Test
     void aSubmissionWithoutAFileIsStillRead() throws IOException {
         WrittenKattisPackage written =
-                recent("2025-09", "")
-                        .write(
-                                "submissions/submissions.yaml",
-                                "accepted/none: {language: python3}\n");
+                recent("2025-09", "").write("submissions/submissions.yaml", "accepted/none: {language: python3}\n");
         Files.createDirectory(written.folder().resolve("submissions/accepted/none"));
 
         assertThat(contents(written).submissions()).hasSize(2);
@@ -203,15 +175,11 @@ class KattisFaultsTest {
 
     @Test
     void aSubmissionThatHasToBeTooSlowBoundsTheTimeLimitUnlessItIsLeftOut() {
-        KattisPackage.Contents contents =
-                contents(
-                        recent("2025-09", "")
-                                .write("submissions/time_limit_exceeded/a.py", "")
-                                .write("submissions/time_limit_exceeded/b.py", "")
-                                .write("submissions/brute_force/c.py", "")
-                                .write(
-                                        "submissions/submissions.yaml",
-                                        """
+        KattisPackage.Contents contents = contents(recent("2025-09", "")
+                .write("submissions/time_limit_exceeded/a.py", "")
+                .write("submissions/time_limit_exceeded/b.py", "")
+                .write("submissions/brute_force/c.py", "")
+                .write("submissions/submissions.yaml", """
                                         time_limit_exceeded/b.py: {use_for_time_limit: false}
                                         brute_force/c.py: {use_for_time_limit: upper}
                                         """));
@@ -223,13 +191,17 @@ class KattisFaultsTest {
 
     @Test
     void memoryThatIsRaisedIsNoted() {
-        assertThat(written().write("problem.yaml", "limits: {memory: 5}\n").read().notes())
+        assertThat(written()
+                        .write("problem.yaml", "limits: {memory: 5}\n")
+                        .read()
+                        .notes())
                 .containsExactly("limits: memory is 5 MiB; submissions are given 16 MiB at least");
     }
 
     @Test
     void aTimeLimitThatLegacyDoesNotKnowIsAFaultAndNoObstacle() {
-        KattisReading reading = written().write("problem.yaml", "limits: {time_limit: 2}\n").read();
+        KattisReading reading =
+                written().write("problem.yaml", "limits: {time_limit: 2}\n").read();
 
         assertThat(reading.pack()).isPresent();
         assertThat(reading.faults()).anyMatch(fault -> fault.toString().contains("time_limit"));
@@ -237,13 +209,11 @@ class KattisFaultsTest {
 
     @Test
     void limitsThatAreNotUsedAreNoted() {
-        assertThat(
-                        written()
-                                .write("problem.yaml", "limits: {compilation_time: 5}\n")
-                                .read()
-                                .notes())
-                .containsExactly(
-                        "limits: compilation_time is not used: compiling has limits of its own here");
+        assertThat(written()
+                        .write("problem.yaml", "limits: {compilation_time: 5}\n")
+                        .read()
+                        .notes())
+                .containsExactly("limits: compilation_time is not used: compiling has limits of its own here");
     }
 
     @Test
@@ -255,17 +225,11 @@ class KattisFaultsTest {
 
     @Test
     void invalidInputsHaveArgumentsOfTheirOwnAndMayLieInFolders() {
-        KattisPackage.Contents contents =
-                contents(
-                        recent("2025-09", "")
-                                .write(
-                                        "data/invalid_input/test_group.yaml",
-                                        "input_validator_args: [loose]\n")
-                                .write("data/invalid_input/a.in", "")
-                                .write(
-                                        "data/invalid_input/a.yaml",
-                                        "input_validator_args: [strict]\n")
-                                .write("data/invalid_input/sub/b.in", ""));
+        KattisPackage.Contents contents = contents(recent("2025-09", "")
+                .write("data/invalid_input/test_group.yaml", "input_validator_args: [loose]\n")
+                .write("data/invalid_input/a.in", "")
+                .write("data/invalid_input/a.yaml", "input_validator_args: [strict]\n")
+                .write("data/invalid_input/sub/b.in", ""));
 
         assertThat(contents.invalidInputs())
                 .extracting(input -> input.test().name() + input.test().inputArguments("any"))
@@ -274,12 +238,11 @@ class KattisFaultsTest {
 
     @Test
     void whatStandsInTheWayIsToldFromOtherFaults() {
-        KattisReading reading =
-                written()
-                        .write("problem.yaml", "difficulty: 3\n")
-                        .write("data/testdata.yaml", "on_rejct: continue\n")
-                        .write("data/secret/testdata.yaml", "")
-                        .read();
+        KattisReading reading = written()
+                .write("problem.yaml", "difficulty: 3\n")
+                .write("data/testdata.yaml", "on_rejct: continue\n")
+                .write("data/secret/testdata.yaml", "")
+                .read();
 
         assertThat(reading.faults()).hasSize(2);
         assertThat(reading.obstacles())

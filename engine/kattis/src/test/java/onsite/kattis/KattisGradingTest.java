@@ -28,7 +28,8 @@ class KattisGradingTest {
     private static final String WRONG_ON_1_CRASHES_ON_2 =
             "x = input()\nif x == '2': raise SystemExit(3)\nprint('no' if x == '1' else x)\n";
 
-    @TempDir private Path parent = Path.of("");
+    @TempDir
+    private Path parent = Path.of("");
 
     /// Without tests.
     private WrittenKattisPackage legacy(String settings) {
@@ -60,12 +61,10 @@ class KattisGradingTest {
             throws IOException, InterruptedException {
         var reading = written.read();
         assertThat(reading.faults()).isEmpty();
-        return KattisPackagesTest.judged(
-                reading.pack().orElseThrow(), Language.PYTHON, "a.py", source);
+        return KattisPackagesTest.judged(reading.pack().orElseThrow(), Language.PYTHON, "a.py", source);
     }
 
-    private static List<String> faults(WrittenKattisPackage written)
-            throws IOException, InterruptedException {
+    private static List<String> faults(WrittenKattisPackage written) throws IOException, InterruptedException {
         return Fixture.packages().check(written.read(), step -> {}).faults();
     }
 
@@ -75,13 +74,9 @@ class KattisGradingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"continue", "break"})
-    void aWrongSampleIsNoReasonWhereThePackageIgnoresSamples(String onReject)
-            throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(legacy(""), "sample/1", "secret/2")
-                        .write(
-                                "data/testdata.yaml",
-                                "grader_flags: ignore_sample\non_reject: " + onReject + "\n");
+    void aWrongSampleIsNoReasonWhereThePackageIgnoresSamples(String onReject) throws IOException, InterruptedException {
+        WrittenKattisPackage written = with(legacy(""), "sample/1", "secret/2")
+                .write("data/testdata.yaml", "grader_flags: ignore_sample\non_reject: " + onReject + "\n");
 
         KattisJudgement judgement = judged(written, WRONG_ON_1);
 
@@ -96,13 +91,9 @@ class KattisGradingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"accept_if_any_accepted", "always_accept"})
-    void aPackageMayAcceptWhatDoesNotPassEveryTest(String flag)
-            throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(legacy(""), "secret/1", "secret/2")
-                        .write(
-                                "data/testdata.yaml",
-                                "grader_flags: " + flag + "\non_reject: continue\n");
+    void aPackageMayAcceptWhatDoesNotPassEveryTest(String flag) throws IOException, InterruptedException {
+        WrittenKattisPackage written = with(legacy(""), "secret/1", "secret/2")
+                .write("data/testdata.yaml", "grader_flags: " + flag + "\non_reject: continue\n");
 
         KattisJudgement judgement = judged(written, WRONG_ON_1);
 
@@ -118,11 +109,8 @@ class KattisGradingTest {
     })
     void theFailureIsOfTheTestThatTheVerdictComesFrom(String flag, Verdict verdict, String test)
             throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(legacy(""), "secret/1", "secret/2")
-                        .write(
-                                "data/testdata.yaml",
-                                "grader_flags: " + flag + "\non_reject: continue\n");
+        WrittenKattisPackage written = with(legacy(""), "secret/1", "secret/2")
+                .write("data/testdata.yaml", "grader_flags: " + flag + "\non_reject: continue\n");
 
         KattisJudgement judgement = judged(written, WRONG_ON_1_CRASHES_ON_2);
 
@@ -132,12 +120,9 @@ class KattisGradingTest {
 
     @Test
     void aValidatorThatBreaksOnASampleIsNeverIgnored() throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(legacy("validation: custom\n"), "sample/1", "secret/2")
-                        .write("data/testdata.yaml", "grader_flags: ignore_sample\n")
-                        .write(
-                                "output_validators/v.py",
-                                "import sys\nsys.exit(42 if '2' in sys.stdin.read() else 1)\n");
+        WrittenKattisPackage written = with(legacy("validation: custom\n"), "sample/1", "secret/2")
+                .write("data/testdata.yaml", "grader_flags: ignore_sample\n")
+                .write("output_validators/v.py", "import sys\nsys.exit(42 if '2' in sys.stdin.read() else 1)\n");
 
         KattisJudgement judgement = judged(written, ECHO);
 
@@ -147,9 +132,8 @@ class KattisGradingTest {
 
     @Test
     void samplesThatAreMissingCanBeRequired() throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(version("2025-09", "type: scoring\n"), "secret/1")
-                        .write("data/secret/test_group.yaml", "require_pass: sample\n");
+        WrittenKattisPackage written = with(version("2025-09", "type: scoring\n"), "secret/1")
+                .write("data/secret/test_group.yaml", "require_pass: sample\n");
 
         KattisJudgement judgement = judged(written, ECHO);
 
@@ -170,10 +154,9 @@ class KattisGradingTest {
 
     @Test
     void aGroupOfADraftWithoutTestsGetsNothing() throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(version("2023-07-draft", "type: scoring\n"), "secret/a/1")
-                        .write("data/secret/a/test_group.yaml", "scoring: {score: 40}\n")
-                        .write("data/secret/b/test_group.yaml", "scoring: {score: 60}\n");
+        WrittenKattisPackage written = with(version("2023-07-draft", "type: scoring\n"), "secret/a/1")
+                .write("data/secret/a/test_group.yaml", "scoring: {score: 40}\n")
+                .write("data/secret/b/test_group.yaml", "scoring: {score: 60}\n");
 
         KattisJudgement judgement = judged(written, ECHO);
 
@@ -183,20 +166,17 @@ class KattisGradingTest {
 
     @ParameterizedTest
     @CsvSource({"2025-09, 75", "2023-07-draft, 50"})
-    void foldersInAGroupAreGroupsInDraftsOnly(String version, double score)
-            throws IOException, InterruptedException {
-        String settings =
-                version.equals("2025-09")
-                        ? "max_score: 100\nscore_aggregation: sum\n"
-                        : "scoring: {score: 100, aggregation: sum}\n";
-        WrittenKattisPackage written =
-                with(
-                                version(version, "type: scoring\n"),
-                                "secret/g/x/1",
-                                "secret/g/x/2",
-                                "secret/g/y/3",
-                                "secret/g/y/4")
-                        .write("data/secret/g/test_group.yaml", settings);
+    void foldersInAGroupAreGroupsInDraftsOnly(String version, double score) throws IOException, InterruptedException {
+        String settings = version.equals("2025-09")
+                ? "max_score: 100\nscore_aggregation: sum\n"
+                : "scoring: {score: 100, aggregation: sum}\n";
+        WrittenKattisPackage written = with(
+                        version(version, "type: scoring\n"),
+                        "secret/g/x/1",
+                        "secret/g/x/2",
+                        "secret/g/y/3",
+                        "secret/g/y/4")
+                .write("data/secret/g/test_group.yaml", settings);
 
         KattisJudgement judgement = judged(written, WRONG_ON_1);
 
@@ -207,33 +187,25 @@ class KattisGradingTest {
     @CsvSource({"0 1, JUDGE_ERROR", "0 2, ACCEPTED", "-inf +inf, ACCEPTED"})
     void aScoreOutOfItsRangeIsTheFaultOfThePackage(String range, Verdict verdict)
             throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(legacy("type: scoring\n"), "secret/1", "secret/2")
-                        .write("data/secret/testdata.yaml", "range: " + range + "\n");
+        WrittenKattisPackage written = with(legacy("type: scoring\n"), "secret/1", "secret/2")
+                .write("data/secret/testdata.yaml", "range: " + range + "\n");
 
         KattisJudgement judgement = judged(written, ECHO);
 
         assertThat(judgement.verdict()).as(message(judgement)).isEqualTo(verdict);
         if (verdict == Verdict.JUDGE_ERROR) {
-            assertThat(message(judgement))
-                    .isEqualTo("the score 2 of secret is out of its range 0 to 1");
+            assertThat(message(judgement)).isEqualTo("the score 2 of secret is out of its range 0 to 1");
         }
     }
 
     private static String scorer(String file, String text) {
-        return "import sys\nopen(sys.argv[3] + '"
-                + file
-                + "', 'w').write('"
-                + text
-                + "')\n"
-                + "sys.exit(42)\n";
+        return "import sys\nopen(sys.argv[3] + '" + file + "', 'w').write('" + text + "')\n" + "sys.exit(42)\n";
     }
 
     @Test
     void scoresMeanNothingWhereThereAreNone() throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(legacy("validation: custom\n"), "secret/1")
-                        .write("output_validators/v.py", scorer("score.txt", "n/a"));
+        WrittenKattisPackage written = with(legacy("validation: custom\n"), "secret/1")
+                .write("output_validators/v.py", scorer("score.txt", "n/a"));
 
         assertThat(judged(written, ECHO).verdict()).isEqualTo(Verdict.ACCEPTED);
     }
@@ -246,10 +218,9 @@ class KattisGradingTest {
     })
     void aScoreThatMayNotBeIsAJudgeError(String file, String text, String settings, String sentence)
             throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(version("2025-09", "type: scoring\n"), "secret/1")
-                        .write("data/secret/test_group.yaml", settings + "\n")
-                        .write("output_validator/v.py", scorer(file, text));
+        WrittenKattisPackage written = with(version("2025-09", "type: scoring\n"), "secret/1")
+                .write("data/secret/test_group.yaml", settings + "\n")
+                .write("output_validator/v.py", scorer(file, text));
 
         KattisJudgement judgement = judged(written, ECHO);
 
@@ -258,13 +229,9 @@ class KattisGradingTest {
     }
 
     @Test
-    void aCrashIsNotTheFaultOfAValidatorThatHadGivenAScore()
-            throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(version("2025-09", "type: [scoring, interactive]\n"), "secret/1")
-                        .write(
-                                "output_validator/v.py",
-                                """
+    void aCrashIsNotTheFaultOfAValidatorThatHadGivenAScore() throws IOException, InterruptedException {
+        WrittenKattisPackage written = with(version("2025-09", "type: [scoring, interactive]\n"), "secret/1")
+                .write("output_validator/v.py", """
                                 import sys
                                 open(sys.argv[3] + 'score.txt', 'w').write('1')
                                 print('go', flush=True)
@@ -281,13 +248,10 @@ class KattisGradingTest {
     @Test
     void flagsForOneOutputValidatorAreNotGivenToAnother() throws IOException, InterruptedException {
         String strict = "import sys\nsys.exit(42 if sys.argv[4:] == %s else 43)\n";
-        WrittenKattisPackage written =
-                with(legacy("validation: custom\n"), "secret/1")
-                        .write(
-                                "data/testdata.yaml",
-                                "output_validator_flags: {name: a, flags: x}\n")
-                        .write("output_validators/a.py", strict.formatted("['x']"))
-                        .write("output_validators/b.py", strict.formatted("[]"));
+        WrittenKattisPackage written = with(legacy("validation: custom\n"), "secret/1")
+                .write("data/testdata.yaml", "output_validator_flags: {name: a, flags: x}\n")
+                .write("output_validators/a.py", strict.formatted("['x']"))
+                .write("output_validators/b.py", strict.formatted("[]"));
 
         assertThat(judged(written, ECHO).verdict()).isEqualTo(Verdict.ACCEPTED);
     }
@@ -295,79 +259,67 @@ class KattisGradingTest {
     @Test
     void flagsForOneInputValidatorAreNotGivenToAnother() throws IOException, InterruptedException {
         String strict = "import sys\nsys.exit(42 if sys.argv[1:] == %s else 43)\n";
-        WrittenKattisPackage written =
-                with(legacy(""), "secret/1")
-                        .write("data/testdata.yaml", "input_validator_flags: {name: a, flags: x}\n")
-                        .write("input_validators/a.py", strict.formatted("['x']"))
-                        .write("input_validators/b.py", strict.formatted("[]"));
+        WrittenKattisPackage written = with(legacy(""), "secret/1")
+                .write("data/testdata.yaml", "input_validator_flags: {name: a, flags: x}\n")
+                .write("input_validators/a.py", strict.formatted("['x']"))
+                .write("input_validators/b.py", strict.formatted("[]"));
 
         assertThat(faults(written)).isEmpty();
     }
 
     @Test
     void aCheckScoresNoGroupWithoutWhatItRequires() throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(version("2025-09", "type: scoring\n"), "secret/a/1", "secret/b/2")
-                        .write("data/secret/a/test_group.yaml", "max_score: 40\n")
-                        .write(
-                                "data/secret/b/test_group.yaml",
-                                "max_score: 60\nrequire_pass: secret/a\n")
-                        .write("submissions/mixed/wrong.py", WRONG_ON_1)
-                        .write("submissions/submissions.yaml", "mixed/wrong.py: {score: 0}\n");
+        WrittenKattisPackage written = with(version("2025-09", "type: scoring\n"), "secret/a/1", "secret/b/2")
+                .write("data/secret/a/test_group.yaml", "max_score: 40\n")
+                .write("data/secret/b/test_group.yaml", "max_score: 60\nrequire_pass: secret/a\n")
+                .write("submissions/mixed/wrong.py", WRONG_ON_1)
+                .write("submissions/submissions.yaml", "mixed/wrong.py: {score: 0}\n");
 
         assertThat(faults(written)).isEmpty();
     }
 
     @Test
     void aCheckGradesWhatAJudgeWouldHaveRun() throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(legacy("type: scoring\n"), "secret/1", "secret/2")
-                        .write("data/testdata.yaml", "grader_flags: accept_if_any_accepted\n")
-                        .write("submissions/accepted/wrong.py", WRONG_ON_1);
+        WrittenKattisPackage written = with(legacy("type: scoring\n"), "secret/1", "secret/2")
+                .write("data/testdata.yaml", "grader_flags: accept_if_any_accepted\n")
+                .write("submissions/accepted/wrong.py", WRONG_ON_1);
 
         assertThat(judged(written, WRONG_ON_1).verdict()).isEqualTo(Verdict.WRONG_ANSWER);
         assertThat(faults(written))
-                .containsExactly(
-                        "submissions/accepted/wrong.py is graded Wrong Answer, not Accepted");
+                .containsExactly("submissions/accepted/wrong.py is graded Wrong Answer, not Accepted");
     }
 
     @ParameterizedTest
     @CsvSource({"max, 5, 10", "min, 5, 0"})
     void whatIsAcceptedInPartHasNotTheBestScore(String objective, int middling, int best)
             throws IOException, InterruptedException {
-        String copy =
-                """
+        String copy = """
                 import sys
                 open(sys.argv[3] + 'score.txt', 'w').write(sys.stdin.read())
                 sys.exit(42)
                 """;
-        WrittenKattisPackage written =
-                with(
-                                legacy(
-                                        "type: scoring\nvalidation: custom score\n"
-                                                + "grading: {objective: "
-                                                + objective
-                                                + "}\n"),
-                                "secret/1")
-                        .write("data/testdata.yaml", "range: 0 10\n")
-                        .write("output_validators/v.py", copy)
-                        .write("submissions/partially_accepted/part.py", "print(" + middling + ")")
-                        .write("submissions/partially_accepted/best.py", "print(" + best + ")");
+        WrittenKattisPackage written = with(
+                        legacy("type: scoring\nvalidation: custom score\n"
+                                + "grading: {objective: "
+                                + objective
+                                + "}\n"),
+                        "secret/1")
+                .write("data/testdata.yaml", "range: 0 10\n")
+                .write("output_validators/v.py", copy)
+                .write("submissions/partially_accepted/part.py", "print(" + middling + ")")
+                .write("submissions/partially_accepted/best.py", "print(" + best + ")");
 
         assertThat(faults(written))
-                .containsExactly(
-                        "submissions/partially_accepted/best.py gets the best score, and is said to"
-                                + " be accepted in part only");
+                .containsExactly("submissions/partially_accepted/best.py gets the best score, and is said to"
+                        + " be accepted in part only");
     }
 
     @Test
     void nothingIsAcceptedInPartWithoutScores() throws IOException, InterruptedException {
-        WrittenKattisPackage written =
-                with(legacy(""), "secret/1").write("submissions/partially_accepted/a.py", ECHO);
+        WrittenKattisPackage written = with(legacy(""), "secret/1").write("submissions/partially_accepted/a.py", ECHO);
 
         assertThat(faults(written))
-                .containsExactly(
-                        "submissions/partially_accepted/a.py is said to be accepted in part, and the"
-                                + " problem has no scores");
+                .containsExactly("submissions/partially_accepted/a.py is said to be accepted in part, and the"
+                        + " problem has no scores");
     }
 }

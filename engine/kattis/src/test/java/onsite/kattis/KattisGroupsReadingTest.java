@@ -12,17 +12,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the groups of a package may be, and what their settings may say, in each version.
 class KattisGroupsReadingTest {
-    @TempDir private Path parent = Path.of("");
+    @TempDir
+    private Path parent = Path.of("");
 
     private WrittenKattisPackage version(String version, String type) {
         return new WrittenKattisPackage(parent)
                 .write(
                         "problem.yaml",
-                        "problem_format_version: "
-                                + version
-                                + "\nname: Echo\nuuid: \"1\"\ntype: "
-                                + type
-                                + "\n");
+                        "problem_format_version: " + version + "\nname: Echo\nuuid: \"1\"\ntype: " + type + "\n");
     }
 
     /// Its only tests lie in the groups `secret/a`, `secret/b` and `secret/c`.
@@ -30,17 +27,14 @@ class KattisGroupsReadingTest {
         WrittenKattisPackage written =
                 version(version, type).delete("data/secret/1.in").delete("data/secret/1.ans");
         for (String name : new String[] {"a/1", "b/2", "c/3"}) {
-            written.write("data/secret/" + name + ".in", "x\n")
-                    .write("data/secret/" + name + ".ans", "x\n");
+            written.write("data/secret/" + name + ".in", "x\n").write("data/secret/" + name + ".ans", "x\n");
         }
         return written;
     }
 
     private static void told(WrittenKattisPackage written, String sentence) {
         KattisReading reading = written.read();
-        assertThat(reading.faults())
-                .extracting(Diagnostic::toString)
-                .anyMatch(fault -> fault.contains(sentence));
+        assertThat(reading.faults()).extracting(Diagnostic::toString).anyMatch(fault -> fault.contains(sentence));
         assertThat(reading.pack()).isPresent();
     }
 
@@ -52,10 +46,9 @@ class KattisGroupsReadingTest {
 
     private WrittenKattisPackage requiring(String version, String required) {
         boolean draft = version.equals("2023-07-draft");
-        String settings =
-                draft
-                        ? "scoring: {score: %d, aggregation: %s, require_pass: %s}\n"
-                        : "max_score: %d\nscore_aggregation: %s\nrequire_pass: %s\n";
+        String settings = draft
+                ? "scoring: {score: %d, aggregation: %s, require_pass: %s}\n"
+                : "max_score: %d\nscore_aggregation: %s\nrequire_pass: %s\n";
         return grouped(version, "scoring")
                 .write("data/secret/a/test_group.yaml", settings.formatted(30, "pass-fail", "[]"))
                 .write("data/secret/b/test_group.yaml", settings.formatted(30, "sum", required))
@@ -73,18 +66,14 @@ class KattisGroupsReadingTest {
         "2023-07-draft, secret/c/3, which does not come before it",
     })
     void whatCannotBeRequiredIsNamed(String version, String required, String sentence) {
-        refused(
-                requiring(version, required),
-                "data/secret/b: require_pass names '" + required + "', " + sentence);
+        refused(requiring(version, required), "data/secret/b: require_pass names '" + required + "', " + sentence);
     }
 
     @Test
     void onlyGroupsThatPassOrFailCanBeRequired() {
         refused(
                 requiring("2025-09", "[]")
-                        .write(
-                                "data/secret/c/test_group.yaml",
-                                "max_score: 40\nrequire_pass: [secret/a, secret/b]\n"),
+                        .write("data/secret/c/test_group.yaml", "max_score: 40\nrequire_pass: [secret/a, secret/b]\n"),
                 "require_pass names 'secret/b', which is not pass-fail");
     }
 
@@ -110,33 +99,27 @@ class KattisGroupsReadingTest {
     @Test
     void settingsOfAFolderInAGroupAreRefused() {
         refused(
-                requiring("2025-09", "[]")
-                        .write("data/secret/a/x/test_group.yaml", "max_score: 1\n"),
+                requiring("2025-09", "[]").write("data/secret/a/x/test_group.yaml", "max_score: 1\n"),
                 "data/secret/a/x/test_group.yaml: this folder is no group");
     }
 
     @Test
     void testsBesideGroupsAreRefusedWhereTheyAreScored() {
         WrittenKattisPackage scored =
-                requiring("2025-09", "[]")
-                        .write("data/secret/1.in", "x\n")
-                        .write("data/secret/1.ans", "x\n");
+                requiring("2025-09", "[]").write("data/secret/1.in", "x\n").write("data/secret/1.ans", "x\n");
         refused(scored, "data/secret: tests and groups are not allowed beside one another");
         scored.delete("data/secret/a/test_group.yaml")
                 .delete("data/secret/b/test_group.yaml")
                 .delete("data/secret/c/test_group.yaml");
-        told(
-                version("2025-09", "pass-fail"),
-                "data/secret: tests and groups are not allowed beside one another");
+        told(version("2025-09", "pass-fail"), "data/secret: tests and groups are not allowed beside one another");
     }
 
     @Test
     void samplesHaveNoGroupsAndNoScores() {
-        WrittenKattisPackage written =
-                version("2025-09", "scoring")
-                        .write("data/sample/h/1.in", "x\n")
-                        .write("data/sample/h/1.ans", "x\n")
-                        .write("data/sample/test_group.yaml", "max_score: 5\n");
+        WrittenKattisPackage written = version("2025-09", "scoring")
+                .write("data/sample/h/1.in", "x\n")
+                .write("data/sample/h/1.ans", "x\n")
+                .write("data/sample/test_group.yaml", "max_score: 5\n");
 
         told(written, "data/sample: samples have no groups");
         told(written, "max_score has no effect here: only secret tests are scored");
@@ -145,8 +128,7 @@ class KattisGroupsReadingTest {
     @Test
     void settingsOfScoresAreToldWhereThereAreNone() {
         told(
-                version("2025-09", "pass-fail")
-                        .write("data/secret/test_group.yaml", "max_score: 5\n"),
+                version("2025-09", "pass-fail").write("data/secret/test_group.yaml", "max_score: 5\n"),
                 "max_score has no effect here: the problem has no scores");
     }
 
@@ -175,12 +157,9 @@ class KattisGroupsReadingTest {
     })
     void aSettingsFileOfAnotherVersionIsRefused(String version, String other, String own) {
         WrittenKattisPackage written =
-                version(version, "pass-fail")
-                        .write("data/secret/" + other, "full_feedback: true\n");
+                version(version, "pass-fail").write("data/secret/" + other, "full_feedback: true\n");
 
-        refused(
-                written,
-                "data/secret/" + other + ": this would not be read: " + version + " reads " + own);
+        refused(written, "data/secret/" + other + ": this would not be read: " + version + " reads " + own);
 
         written.write("data/secret/" + own, "");
         inOrder(written);
@@ -208,8 +187,7 @@ class KattisGroupsReadingTest {
     @Test
     void aKeyOfNoVersionIsRefused() {
         refused(
-                version("2023-07-draft", "pass-fail")
-                        .write("data/secret/testdata.yaml", "bogus: 1\n"),
+                version("2023-07-draft", "pass-fail").write("data/secret/testdata.yaml", "bogus: 1\n"),
                 "bogus is not a key of testdata.yaml");
     }
 
@@ -230,8 +208,7 @@ class KattisGroupsReadingTest {
     @Test
     void samplesCanBeIgnoredByTheOutermostGroupOnly() {
         told(
-                version("legacy", "pass-fail")
-                        .write("data/secret/testdata.yaml", "grader_flags: ignore_sample\n"),
+                version("legacy", "pass-fail").write("data/secret/testdata.yaml", "grader_flags: ignore_sample\n"),
                 "ignore_sample has an effect in data/testdata.yaml only");
     }
 

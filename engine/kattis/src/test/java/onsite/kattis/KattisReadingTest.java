@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KattisReadingTest {
-    @TempDir private Path parent = Path.of("");
+    @TempDir
+    private Path parent = Path.of("");
 
     private WrittenKattisPackage written() {
         return new WrittenKattisPackage(parent);
@@ -46,28 +47,21 @@ class KattisReadingTest {
 
         assertThat(TimeLimits.limit(limits, 100_000)).isEqualTo(Duration.ofSeconds(1));
         assertThat(TimeLimits.limit(limits, 700_000)).isEqualTo(Duration.ofSeconds(2));
-        assertThat(TimeLimits.limit(KattisLimits.defaults(true), 700_000))
-                .isEqualTo(Duration.ofSeconds(4));
+        assertThat(TimeLimits.limit(KattisLimits.defaults(true), 700_000)).isEqualTo(Duration.ofSeconds(4));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"legacy", "legacy-icpc", "2023-07-draft", "2025-09"})
     void everyVersionIsRead(String version) {
         WrittenKattisPackage written =
-                written()
-                        .write(
-                                "problem.yaml",
-                                "problem_format_version: "
-                                        + version
-                                        + "\nname: Echo\nuuid: \"1\"\n");
+                written().write("problem.yaml", "problem_format_version: " + version + "\nname: Echo\nuuid: \"1\"\n");
 
         assertThat(contents(written).name()).isEqualTo("Echo");
     }
 
     @Test
     void anOldPackageMayNameItsProblemInSeveralLanguages() {
-        WrittenKattisPackage written =
-                written().write("problem.yaml", "name: {sv: Eko, en: Echo}\n");
+        WrittenKattisPackage written = written().write("problem.yaml", "name: {sv: Eko, en: Echo}\n");
 
         assertThat(contents(written).name()).isEqualTo("Echo");
     }
@@ -107,9 +101,7 @@ class KattisReadingTest {
                 written()
                         .write(
                                 "problem.yaml",
-                                "problem_format_version: 2025-09\nname: Echo\nuuid: \"1\"\n"
-                                        + line
-                                        + "\n"),
+                                "problem_format_version: 2025-09\nname: Echo\nuuid: \"1\"\n" + line + "\n"),
                 sentence);
     }
 
@@ -121,8 +113,7 @@ class KattisReadingTest {
         assertThat(reading.pack()).isPresent();
         assertThat(reading.faults())
                 .extracting(Diagnostic::toString)
-                .containsExactly(
-                        "problem.yaml:2: difficulty is not a key of problem.yaml: leave it out");
+                .containsExactly("problem.yaml:2: difficulty is not a key of problem.yaml: leave it out");
     }
 
     @Test
@@ -161,32 +152,26 @@ class KattisReadingTest {
 
     @Test
     void inputValidatorsThatAreNotSupportedAreNoted() {
-        KattisReading reading = written().write("input_validators/format.ctd", "EOF\n").read();
+        KattisReading reading =
+                written().write("input_validators/format.ctd", "EOF\n").read();
 
         assertThat(reading.pack()).isPresent();
         assertThat(reading.notes())
                 .containsExactly(
-                        "input_validators/format.ctd is in Checktestdata, which is not supported: it is"
-                                + " not run");
+                        "input_validators/format.ctd is in Checktestdata, which is not supported: it is" + " not run");
     }
 
     @Test
     void flagsAreHandedDownToGroupsThatDoNotSayOtherwise() {
-        KattisPackage.Contents contents =
-                contents(
-                        written()
-                                .write("problem.yaml", "validator_flags: case_sensitive\n")
-                                .write(
-                                        "data/testdata.yaml",
-                                        "output_validator_flags: float_tolerance 1e-3\n")
-                                .write("data/secret/b/testdata.yaml", "on_reject: continue\n")
-                                .write("data/secret/b/2.in", "")
-                                .write("data/secret/b/2.ans", "")
-                                .write(
-                                        "data/secret/c/testdata.yaml",
-                                        "output_validator_flags: space_change_sensitive\n")
-                                .write("data/secret/c/3.in", "")
-                                .write("data/secret/c/3.ans", ""));
+        KattisPackage.Contents contents = contents(written()
+                .write("problem.yaml", "validator_flags: case_sensitive\n")
+                .write("data/testdata.yaml", "output_validator_flags: float_tolerance 1e-3\n")
+                .write("data/secret/b/testdata.yaml", "on_reject: continue\n")
+                .write("data/secret/b/2.in", "")
+                .write("data/secret/b/2.ans", "")
+                .write("data/secret/c/testdata.yaml", "output_validator_flags: space_change_sensitive\n")
+                .write("data/secret/c/3.in", "")
+                .write("data/secret/c/3.ans", ""));
 
         assertThat(contents.tests().tests().map(PackagedTest::name))
                 .containsExactly("secret/1", "secret/b/2", "secret/c/3");
@@ -199,13 +184,9 @@ class KattisReadingTest {
 
     @Test
     void expectationsComeFromTheFolderOrFromTheAnnotation() {
-        KattisPackage.Contents contents =
-                contents(
-                        written()
-                                .write("submissions/wrong_answer/x.py", "print(1)\n")
-                                .write(
-                                        "submissions/mixed/y.java",
-                                        "// @EXPECTED_RESULTS@: TIMELIMIT, RUN-ERROR\nclass Y {}\n"));
+        KattisPackage.Contents contents = contents(written()
+                .write("submissions/wrong_answer/x.py", "print(1)\n")
+                .write("submissions/mixed/y.java", "// @EXPECTED_RESULTS@: TIMELIMIT, RUN-ERROR\nclass Y {}\n"));
 
         assertThat(contents.submissions())
                 .extracting(KattisSubmission::path)
@@ -228,9 +209,7 @@ class KattisReadingTest {
     void aLinkOutOfThePackageIsNeverFollowed(String place) throws IOException {
         Path secret = Files.writeString(parent.resolve("private.txt"), "name: private\n");
         WrittenKattisPackage written =
-                written()
-                        .write("data/secret/leak.ans", "")
-                        .write("problem.yaml", "validation: custom\n");
+                written().write("data/secret/leak.ans", "").write("problem.yaml", "validation: custom\n");
         Path link = written.folder().resolve(place);
         Files.deleteIfExists(link);
         Files.createDirectories(link.getParent());
@@ -246,8 +225,7 @@ class KattisReadingTest {
     @Test
     void aLinkInsideThePackageIsFollowed() throws IOException {
         WrittenKattisPackage written = written();
-        Files.createSymbolicLink(
-                written.folder().resolve("data/secret/2.in"), Path.of("../secret/1.in"));
+        Files.createSymbolicLink(written.folder().resolve("data/secret/2.in"), Path.of("../secret/1.in"));
         Files.createSymbolicLink(written.folder().resolve("data/secret/2.ans"), Path.of("1.ans"));
 
         assertThat(contents(written).tests().tests()).hasSize(2);
@@ -256,8 +234,7 @@ class KattisReadingTest {
     @Test
     void aFolderThatContainsItselfIsRefused() throws IOException {
         WrittenKattisPackage written = written();
-        Files.createSymbolicLink(
-                written.folder().resolve("data/secret/again"), Path.of("../secret"));
+        Files.createSymbolicLink(written.folder().resolve("data/secret/again"), Path.of("../secret"));
 
         refused(written, "is nested deeper than");
     }

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A submission is started in a folder of the files that were submitted and of those that the
 /// package includes, in every language alike; it reads them, and changes none.
 class KattisWorkingFolderTest {
-    private static final String JAVA =
-            """
+    private static final String JAVA = """
             import java.io.IOException;
             import java.nio.file.*;
 
@@ -38,8 +37,7 @@ class KattisWorkingFolderTest {
                 }
             }
             """;
-    private static final String PYTHON =
-            """
+    private static final String PYTHON = """
             import os
             print(*sorted(os.listdir(".")))
             print(open("Given.txt").read(), open("own.txt").read())
@@ -48,8 +46,7 @@ class KattisWorkingFolderTest {
             except OSError:
                 print("refused")
             """;
-    private static final String GO =
-            """
+    private static final String GO = """
             package main
 
             import ("fmt"; "os")
@@ -69,29 +66,22 @@ class KattisWorkingFolderTest {
             }
             """;
 
-    @TempDir private Path parent = Path.of("");
+    @TempDir
+    private Path parent = Path.of("");
 
     private KattisJudgement judged(Language language, String name, String source)
             throws IOException, InterruptedException {
         assumeTrue(Fixture.workshop().environment().isolates(), "needs a sandbox");
         assumeTrue(Fixture.workshop().toolchain(language).isPresent(), "needs " + language.label());
-        KattisPackage pack =
-                new WrittenKattisPackage(parent)
-                        .write(
-                                "problem.yaml",
-                                "problem_format_version: 2025-09\nname: Files\nlimits: {time_limit: 5}\n")
-                        .write("include/default/Given.txt", "of the package\n")
-                        .write(
-                                "data/secret/1.ans",
-                                "Given.txt "
-                                        + name
-                                        + " own.txt of the package of the submission refused\n")
-                        .read()
-                        .pack()
-                        .orElseThrow();
+        KattisPackage pack = new WrittenKattisPackage(parent)
+                .write("problem.yaml", "problem_format_version: 2025-09\nname: Files\nlimits: {time_limit: 5}\n")
+                .write("include/default/Given.txt", "of the package\n")
+                .write("data/secret/1.ans", "Given.txt " + name + " own.txt of the package of the submission refused\n")
+                .read()
+                .pack()
+                .orElseThrow();
         var files = new TreeMap<>(Map.of(name, source, "own.txt", "of the submission\n"));
-        return Fixture.packages()
-                .judge(pack, new Submission(pack.slug(), language, files), Progress.NONE);
+        return Fixture.packages().judge(pack, new Submission(pack.slug(), language, files), Progress.NONE);
     }
 
     private static void assertAccepted(KattisJudgement judgement) {
@@ -117,11 +107,7 @@ class KattisWorkingFolderTest {
 
     @Test
     void javaFindsThemAsResources() throws IOException, InterruptedException {
-        assertAccepted(
-                judged(
-                        Language.JAVA,
-                        "Main.java",
-                        """
+        assertAccepted(judged(Language.JAVA, "Main.java", """
                         void main() throws Exception {
                             IO.println("Given.txt Main.java own.txt");
                             for (var name : new String[] {"/Given.txt", "/own.txt"}) {
@@ -135,16 +121,10 @@ class KattisWorkingFolderTest {
     }
 
     @Test
-    void constantsAreNotWrittenIntoTheCandidatesOwnSource()
-            throws IOException, InterruptedException {
+    void constantsAreNotWrittenIntoTheCandidatesOwnSource() throws IOException, InterruptedException {
         KattisPackage pack = withConstants().read().pack().orElseThrow();
 
-        KattisJudgement judgement =
-                KattisPackagesTest.judged(
-                        pack,
-                        Language.JAVA,
-                        "Main.java",
-                        """
+        KattisJudgement judgement = KattisPackagesTest.judged(pack, Language.JAVA, "Main.java", """
                         void main() {
                             int n = Integer.parseInt(IO.readln());
                             int[][] all = {{n}};
@@ -159,10 +139,7 @@ class KattisWorkingFolderTest {
     void constantsAreWrittenIntoThePackagesSubmissions() throws IOException, InterruptedException {
         assumeTrue(Fixture.workshop().toolchain(Language.PYTHON).isPresent(), "needs Python");
         WrittenKattisPackage written =
-                withConstants()
-                        .write(
-                                "submissions/accepted/echo.py",
-                                "print(input() if {{n}} == 5 else 0)\n");
+                withConstants().write("submissions/accepted/echo.py", "print(input() if {{n}} == 5 else 0)\n");
 
         KattisReport report = Fixture.packages().check(written.read(), step -> {});
 
@@ -171,9 +148,7 @@ class KattisWorkingFolderTest {
 
     private WrittenKattisPackage withConstants() {
         return new WrittenKattisPackage(parent)
-                .write(
-                        "problem.yaml",
-                        """
+                .write("problem.yaml", """
                         problem_format_version: 2025-09
                         name: Constants
                         constants: {n: 5}

@@ -22,16 +22,8 @@ class TimeLimitsTest {
 
     private static TestOutcome outcome(Verdict verdict, long cpuMicros) {
         var test =
-                new PackagedTest(
-                        "secret/1",
-                        false,
-                        Path.of("1.in"),
-                        Path.of("1.ans"),
-                        List.of(),
-                        Map.of(),
-                        Map.of());
-        return new TestOutcome(
-                test, verdict, "", Optional.empty(), Optional.empty(), "", Map.of(), cpuMicros, 0);
+                new PackagedTest("secret/1", false, Path.of("1.in"), Path.of("1.ans"), List.of(), Map.of(), Map.of());
+        return new TestOutcome(test, verdict, "", Optional.empty(), Optional.empty(), "", Map.of(), cpuMicros, 0);
     }
 
     @Test
@@ -43,15 +35,11 @@ class TimeLimitsTest {
 
     @Test
     void aSubmissionThatTakesTooLongToBeMeasuredIsNamedAndCounts() {
-        assertThat(
-                        slowest(
-                                outcome(Verdict.ACCEPTED, 7),
-                                outcome(Verdict.TIME_LIMIT_EXCEEDED, 30_001_000)))
+        assertThat(slowest(outcome(Verdict.ACCEPTED, 7), outcome(Verdict.TIME_LIMIT_EXCEEDED, 30_001_000)))
                 .hasValue(30_001_000L);
         assertThat(notes)
-                .containsExactly(
-                        "submissions/accepted/a.py takes longer than 30 s on secret/1, and the time"
-                                + " limit is reckoned as if it took that");
+                .containsExactly("submissions/accepted/a.py takes longer than 30 s on secret/1, and the time"
+                        + " limit is reckoned as if it took that");
     }
 
     @Test
@@ -70,15 +58,10 @@ class TimeLimitsTest {
         "2025-09, time_limit_exceeded, false",
         "2025-09, brute_force, false",
     })
-    void whatMustNotBeTooSlowBoundsTheLimit(
-            String version, String folder, boolean counts, @TempDir Path parent) {
-        KattisPackage.Contents contents =
-                contents(
-                        new WrittenKattisPackage(parent)
-                                .write(
-                                        "problem.yaml",
-                                        "problem_format_version: " + version + "\nname: Echo\n")
-                                .write("submissions/" + folder + "/one.py", "print(1)\n"));
+    void whatMustNotBeTooSlowBoundsTheLimit(String version, String folder, boolean counts, @TempDir Path parent) {
+        KattisPackage.Contents contents = contents(new WrittenKattisPackage(parent)
+                .write("problem.yaml", "problem_format_version: " + version + "\nname: Echo\n")
+                .write("submissions/" + folder + "/one.py", "print(1)\n"));
 
         assertThat(contents.submissions())
                 .filteredOn(each -> each.path().equals(folder + "/one.py"))
@@ -88,19 +71,14 @@ class TimeLimitsTest {
 
     @Test
     void aBoundFromAboveIsNamedAsNotUsed(@TempDir Path parent) {
-        KattisReading reading =
-                new WrittenKattisPackage(parent)
-                        .write("problem.yaml", "problem_format_version: 2025-09\nname: Echo\n")
-                        .write(
-                                "submissions/submissions.yaml",
-                                "accepted/echo.py: {use_for_time_limit: upper}\n")
-                        .read();
+        KattisReading reading = new WrittenKattisPackage(parent)
+                .write("problem.yaml", "problem_format_version: 2025-09\nname: Echo\n")
+                .write("submissions/submissions.yaml", "accepted/echo.py: {use_for_time_limit: upper}\n")
+                .read();
 
         assertThat(reading.notes())
-                .anyMatch(note ->
-                        note.startsWith(
-                                "submissions/accepted/echo.py has use_for_time_limit: upper, which is not"
-                                        + " used"));
+                .anyMatch(note -> note.startsWith(
+                        "submissions/accepted/echo.py has use_for_time_limit: upper, which is not" + " used"));
         assertThat(reading.pack().orElseThrow().contents().submissions())
                 .extracting(KattisSubmission::forTimeLimit)
                 .containsExactly(false);

@@ -42,8 +42,7 @@ public record LabCheck(Workplace place, Lab lab) {
         var mistakes = new ArrayList<String>();
         if (broken() < BROKEN_MIN) {
             mistakes.add(
-                    "A lab needs at least %d broken versions, and this one has %d."
-                            .formatted(BROKEN_MIN, broken()));
+                    "A lab needs at least %d broken versions, and this one has %d.".formatted(BROKEN_MIN, broken()));
         }
         Stage first = lab.stages().getFirst();
         for (Language language : Language.values()) {
@@ -51,9 +50,7 @@ public record LabCheck(Workplace place, Lab lab) {
                     lab.source(language, Objects.requireNonNull(lab.starters().get(language)));
             LabResult result = judged(first, starter, LabJudge.plan(first), false);
             if (!(result instanceof LabResult.Failed)) {
-                mistakes.add(
-                        "starter/%s should run and fail: %s"
-                                .formatted(starter.file(), told(result)));
+                mistakes.add("starter/%s should run and fail: %s".formatted(starter.file(), told(result)));
             }
         }
         for (Stage stage : lab.stages()) {
@@ -74,8 +71,7 @@ public record LabCheck(Workplace place, Lab lab) {
         return mistakes;
     }
 
-    private Optional<String> solution(Stage stage, Language language)
-            throws IOException, InterruptedException {
+    private Optional<String> solution(Stage stage, Language language) throws IOException, InterruptedException {
         Source source = Objects.requireNonNull(stage.solutions().get(language));
         LabResult result = judged(stage, source, LabJudge.plan(stage), false);
         if (!(result instanceof LabResult.Passed passed)) {
@@ -98,8 +94,7 @@ public record LabCheck(Workplace place, Lab lab) {
                 : Optional.of(Stage.recordedFor(file) + " is out of date. " + recordIt());
     }
 
-    private Optional<String> broken(Stage stage, Stage.Broken broken)
-            throws IOException, InterruptedException {
+    private Optional<String> broken(Stage stage, Stage.Broken broken) throws IOException, InterruptedException {
         String file = "broken/" + broken.file();
         if (broken.story().isEmpty()) {
             return Optional.of(file + " has no story. " + recordIt());
@@ -107,8 +102,7 @@ public record LabCheck(Workplace place, Lab lab) {
         LabResult result = replayed(stage, broken);
         return result instanceof LabResult.Failed
                 ? Optional.empty()
-                : Optional.of(
-                        file + " doesn't fail in its story: " + told(result) + " " + recordIt());
+                : Optional.of(file + " doesn't fail in its story: " + told(result) + " " + recordIt());
     }
 
     private String recordIt() {
@@ -124,12 +118,10 @@ public record LabCheck(Workplace place, Lab lab) {
         for (Stage stage : lab.stages()) {
             Path files = folder.resolve("stage-" + stage.number());
             for (Stage.Broken broken : stage.broken()) {
-                LabResult result =
-                        broken.story().isPresent()
-                                ? replayed(stage, broken)
-                                : new LabResult.Undecided("");
+                LabResult result = broken.story().isPresent() ? replayed(stage, broken) : new LabResult.Undecided("");
                 if (!(result instanceof LabResult.Failed)) {
-                    var plan = new Search.Plan(List.of(), PATIENCE * stage.rules().stories(), 0);
+                    var plan =
+                            new Search.Plan(List.of(), PATIENCE * stage.rules().stories(), 0);
                     result = judged(stage, broken.source(), plan, true);
                 }
                 if (result instanceof LabResult.Failed failed) {
@@ -137,9 +129,7 @@ public record LabCheck(Workplace place, Lab lab) {
                             files.resolve("broken").resolve(broken.storyFile()),
                             failed.shown().story().json());
                 }
-                sentences.add(
-                        "stage-%d/broken/%s: %s"
-                                .formatted(stage.number(), broken.file(), told(result)));
+                sentences.add("stage-%d/broken/%s: %s".formatted(stage.number(), broken.file(), told(result)));
             }
             Source java = Objects.requireNonNull(stage.solutions().get(Language.JAVA));
             measure(stage, java, files.resolve("solution").resolve(Labs.MEASURED));
@@ -153,10 +143,8 @@ public record LabCheck(Workplace place, Lab lab) {
         return sentences;
     }
 
-    private void measure(Stage stage, Source source, Path file)
-            throws IOException, InterruptedException {
-        if (judged(stage, source, Search.Plan.CALM_ONLY, false)
-                instanceof LabResult.Passed passed) {
+    private void measure(Stage stage, Source source, Path file) throws IOException, InterruptedException {
+        if (judged(stage, source, Search.Plan.CALM_ONLY, false) instanceof LabResult.Passed passed) {
             Files.writeString(file, Values.json(measured(passed)) + "\n");
         }
     }
@@ -176,8 +164,7 @@ public record LabCheck(Workplace place, Lab lab) {
         }
     }
 
-    private LabResult replayed(Stage stage, Stage.Broken broken)
-            throws IOException, InterruptedException {
+    private LabResult replayed(Stage stage, Stage.Broken broken) throws IOException, InterruptedException {
         try (var judge = LabJudge.open(place, stage, broken.source())) {
             return judge.replay(broken.story().orElseThrow());
         } catch (Rejected rejected) {
@@ -188,11 +175,11 @@ public record LabCheck(Workplace place, Lab lab) {
     /// The result as a sentence.
     public static String told(LabResult result) {
         return switch (result) {
-            case LabResult.Passed it ->
-                    it.stories() == 1 ? "It passes." : "It passes " + it.stories() + " stories.";
+            case LabResult.Passed it -> it.stories() == 1 ? "It passes." : "It passes " + it.stories() + " stories.";
             case LabResult.Failed it -> it.sentence();
             case LabResult.Refused(var messages) ->
-                    "Line " + messages.getFirst().line() + ": " + messages.getFirst().message();
+                "Line " + messages.getFirst().line() + ": "
+                        + messages.getFirst().message();
             case LabResult.Undecided(String sentence) -> sentence;
         };
     }

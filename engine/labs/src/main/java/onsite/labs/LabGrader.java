@@ -36,46 +36,37 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
     private static final String VARIES = "The same story doesn't always end this way.";
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress)
-            throws InterruptedException {
+    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
         long start = System.nanoTime();
-        String text =
-                submission
-                        .files()
-                        .getOrDefault(
-                                lab.file(submission.language()),
-                                submission.files().firstEntry().getValue());
+        String text = submission
+                .files()
+                .getOrDefault(
+                        lab.file(submission.language()),
+                        submission.files().firstEntry().getValue());
         try (Workplace place = workshop.get().enter(progress)) {
             place.stepAside();
             progress.compiling();
             LabResult result;
             try (var judge = LabJudge.open(place, stage, lab.source(submission.language(), text))) {
-                LabJudge.Found found =
-                        first -> {
-                            place.explain(judgement(submission, first, start));
-                            return true;
-                        };
-                result =
-                        switch (scope) {
-                            case Scope.All _ -> judge.judge(LabJudge.plan(stage), progress, found);
-                            case Scope.Samples _ ->
-                                    judge.judge(Search.Plan.CALM_ONLY, progress, found);
-                            case Scope.Custom(List<String> inputs) -> replay(judge, inputs);
-                        };
+                LabJudge.Found found = first -> {
+                    place.explain(judgement(submission, first, start));
+                    return true;
+                };
+                result = switch (scope) {
+                    case Scope.All _ -> judge.judge(LabJudge.plan(stage), progress, found);
+                    case Scope.Samples _ -> judge.judge(Search.Plan.CALM_ONLY, progress, found);
+                    case Scope.Custom(List<String> inputs) -> replay(judge, inputs);
+                };
             } catch (Rejected rejected) {
                 result = new LabResult.Refused(rejected.messages());
             }
             return judgement(submission, result, start);
         } catch (IOException e) {
-            return judgement(
-                    submission,
-                    new LabResult.Undecided(MachineTrouble.explain(e, submission)),
-                    start);
+            return judgement(submission, new LabResult.Undecided(MachineTrouble.explain(e, submission)), start);
         }
     }
 
-    private LabResult replay(LabJudge judge, List<String> inputs)
-            throws IOException, InterruptedException, Rejected {
+    private LabResult replay(LabJudge judge, List<String> inputs) throws IOException, InterruptedException, Rejected {
         Story story;
         try {
             story = Story.read(inputs.isEmpty() ? "" : inputs.getFirst());
@@ -84,16 +75,14 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
         }
         var names = new ArrayList<>(Story.names(story.servers()));
         names.addAll(stage.rules().services().keySet());
-        boolean fits =
-                Stream.concat(
-                                Stream.concat(story.requests().stream(), story.last().stream())
-                                        .map(Request::server),
-                                story.faults().stream().map(Fault::servers).flatMap(List::stream))
-                        .allMatch(names::contains);
+        boolean fits = Stream.concat(
+                        Stream.concat(story.requests().stream(), story.last().stream())
+                                .map(Request::server),
+                        story.faults().stream().map(Fault::servers).flatMap(List::stream))
+                .allMatch(names::contains);
         return fits && stage.rules().isFair(story)
                 ? judge.replay(story)
-                : new LabResult.Undecided(
-                        "That story can't happen in stage " + stage.number() + ".");
+                : new LabResult.Undecided("That story can't happen in stage " + stage.number() + ".");
     }
 
     private Judgement judgement(Submission submission, LabResult result, long start) {
@@ -110,13 +99,7 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
                 it.shown().ifPresent(shown -> cases.add(shown(shown, Verdict.ACCEPTED, "")));
                 cases.add(number(UNDECIDED, it.undecided(), Optional.empty(), ""));
                 it.grades()
-                        .forEach(grade ->
-                                cases.add(
-                                        number(
-                                                grade.label(),
-                                                grade.value(),
-                                                grade.ours(),
-                                                grade.unit())));
+                        .forEach(grade -> cases.add(number(grade.label(), grade.value(), grade.ours(), grade.unit())));
             }
             case LabResult.Failed it -> {
                 verdict = Verdict.WRONG_ANSWER;
@@ -127,14 +110,10 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
             }
             case LabResult.Refused(var messages) -> {
                 verdict = Verdict.COMPILE_ERROR;
-                failure =
-                        Optional.of(
-                                Failure.of(
-                                        messages.getFirst().message(),
-                                        line(messages.getFirst().line())));
+                failure = Optional.of(Failure.of(
+                        messages.getFirst().message(), line(messages.getFirst().line())));
             }
-            case LabResult.Undecided(String sentence) ->
-                    failure = Optional.of(Failure.of(sentence, Optional.empty()));
+            case LabResult.Undecided(String sentence) -> failure = Optional.of(Failure.of(sentence, Optional.empty()));
         }
         return new Judgement(
                 verdict,
@@ -167,8 +146,7 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
                 message);
     }
 
-    private static CaseResult number(
-            String name, double value, Optional<Double> ours, String unit) {
+    private static CaseResult number(String name, double value, Optional<Double> ours, String unit) {
         return new CaseResult(
                 name,
                 Verdict.ACCEPTED,
@@ -184,11 +162,8 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
     public static LabResult read(Judgement judgement) {
         Optional<CaseResult> story =
                 judgement.cases().stream().filter(it -> it.name().equals(STORY)).findFirst();
-        Optional<LabResult.Shown> shown =
-                story.map(it ->
-                        new LabResult.Shown(
-                                Story.read(it.input().orElseThrow()),
-                                Replay.read(it.actual().orElseThrow())));
+        Optional<LabResult.Shown> shown = story.map(it -> new LabResult.Shown(
+                Story.read(it.input().orElseThrow()), Replay.read(it.actual().orElseThrow())));
         if (judgement.verdict() == Verdict.ACCEPTED) {
             int undecided = 0;
             var grades = new ArrayList<LabResult.Grade>();
@@ -196,12 +171,11 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
                 if (each.name().equals(UNDECIDED)) {
                     undecided = (int) value(each);
                 } else if (!each.name().equals(STORY)) {
-                    grades.add(
-                            new LabResult.Grade(
-                                    each.name(),
-                                    each.message(),
-                                    value(each),
-                                    each.expected().map(Double::valueOf)));
+                    grades.add(new LabResult.Grade(
+                            each.name(),
+                            each.message(),
+                            value(each),
+                            each.expected().map(Double::valueOf)));
                 }
             }
             return new LabResult.Passed(judgement.testsTotal(), undecided, grades, shown);
@@ -216,7 +190,8 @@ public record LabGrader(Lab lab, Stage stage, Supplier<Workshop> workshop) imple
                     story.orElseThrow().message().isEmpty());
         }
         return judgement.diagnostics().isEmpty()
-                ? new LabResult.Undecided(judgement.failure().map(Failure::message).orElse(""))
+                ? new LabResult.Undecided(
+                        judgement.failure().map(Failure::message).orElse(""))
                 : new LabResult.Refused(judgement.diagnostics());
     }
 

@@ -67,14 +67,11 @@ public final class LabJudge implements AutoCloseable {
     public LabResult judge(Search.Plan plan, Progress progress, Found found)
             throws IOException, InterruptedException, Rejected {
         progress.running(plan.total(rules));
-        var search =
-                new Search(
-                        rules, program, plan, passed -> progress.tested(passed, plan.total(rules)));
+        var search = new Search(rules, program, plan, passed -> progress.tested(passed, plan.total(rules)));
         try {
             Optional<Run> wrong = search.run();
             if (wrong.isPresent()) {
-                LabResult.Failed first =
-                        failed(wrong.get(), search.passed(), plan.total(rules), true);
+                LabResult.Failed first = failed(wrong.get(), search.passed(), plan.total(rules), true);
                 return found.failed(first) ? shortest(wrong.get(), first) : first;
             }
             if (search.wasTooSlow()) {
@@ -125,18 +122,16 @@ public final class LabJudge implements AutoCloseable {
                 LabResult.Failed first = failed(run, search.passed() - 1, plan.total(rules), true);
                 return found.failed(first) ? shortest(run, first) : first;
             }
-            grades.add(
-                    new LabResult.Grade(
-                            measurement.label(),
-                            measurement.unit(),
-                            Math.round(10 * measurement.value().applyAsDouble(run)) / 10.0,
-                            Optional.ofNullable(stage.measured().get(measurement.label()))));
+            grades.add(new LabResult.Grade(
+                    measurement.label(),
+                    measurement.unit(),
+                    Math.round(10 * measurement.value().applyAsDouble(run)) / 10.0,
+                    Optional.ofNullable(stage.measured().get(measurement.label()))));
         }
         return new LabResult.Passed(search.passed(), search.undecided(), grades, Optional.empty());
     }
 
-    private LabResult shortest(Run wrong, LabResult.Failed first)
-            throws IOException, InterruptedException, Rejected {
+    private LabResult shortest(Run wrong, LabResult.Failed first) throws IOException, InterruptedException, Rejected {
         Run shortest = Shrinking.of(rules, program, wrong);
         var failures = new ArrayList<Run>();
         int played = 0;
@@ -175,8 +170,7 @@ public final class LabJudge implements AutoCloseable {
 
     private static LabResult.Failed failed(Run run, int passed, int total, boolean repeats) {
         int line = run.mistake().map(Mistake::line).orElse(0);
-        return new LabResult.Failed(
-                passed, total, new LabResult.Shown(run.told(), Replay.of(run)), line, repeats);
+        return new LabResult.Failed(passed, total, new LabResult.Shown(run.told(), Replay.of(run)), line, repeats);
     }
 
     @Override

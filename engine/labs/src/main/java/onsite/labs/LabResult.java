@@ -12,8 +12,7 @@ public sealed interface LabResult {
     ///
     /// @param undecided how many of the stories a check gave up on
     /// @param shown the story, if only one was played
-    record Passed(int stories, int undecided, List<Grade> grades, Optional<Shown> shown)
-            implements LabResult {
+    record Passed(int stories, int undecided, List<Grade> grades, Optional<Shown> shown) implements LabResult {
         public Passed {
             grades = List.copyOf(grades);
         }
@@ -23,8 +22,7 @@ public sealed interface LabResult {
     /// @param line of the candidate's code, or 0: see [Mistake]
     /// @param repeats false if the same story sometimes ends well, because the code depends on the
     ///   order of a hash table
-    record Failed(int passed, int total, Shown shown, int line, boolean repeats)
-            implements LabResult {
+    record Failed(int passed, int total, Shown shown, int line, boolean repeats) implements LabResult {
         public String sentence() {
             return shown.replay().wrong();
         }

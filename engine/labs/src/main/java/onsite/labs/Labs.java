@@ -40,12 +40,7 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
     }
 
     private record About(
-            String name,
-            List<String> aliases,
-            Difficulty difficulty,
-            List<String> topics,
-            int minutes,
-            String type) {}
+            String name, List<String> aliases, Difficulty difficulty, List<String> topics, int minutes, String type) {}
 
     /// Reads every folder below `labs/`. An author's mistake becomes a diagnostic.
     public static Labs read(Path contentRoot) {
@@ -59,10 +54,7 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
                             .read()
                             .ifPresent(lab -> labs.put(lab.slug(), lab));
                 } else {
-                    diagnostics.add(
-                            Path.of(FOLDER, name),
-                            0,
-                            "a lab is a folder with a name like like-counter");
+                    diagnostics.add(Path.of(FOLDER, name), 0, "a lab is a folder with a name like like-counter");
                 }
             }
         } catch (UnreadableException e) {
@@ -89,11 +81,10 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
         Optional<Lab> read() {
             try {
                 String yaml = text("lab.yaml");
-                Optional<About> about =
-                        new Binder(diagnostics.in(current))
-                                .usual("aliases", List.of())
-                                .range("minutes", 10, 300)
-                                .read(yaml, About.class);
+                Optional<About> about = new Binder(diagnostics.in(current))
+                        .usual("aliases", List.of())
+                        .range("minutes", 10, 300)
+                        .read(yaml, About.class);
                 return about.isEmpty() ? Optional.empty() : Optional.of(lab(about.get()));
             } catch (UnreadableException e) {
                 diagnostics.add(current, e);
@@ -129,36 +120,24 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
             String statement = text(folder + "statement.md");
             if (!statement.startsWith("# ") || !statement.contains("\n")) {
                 throw new UnreadableException(
-                        1,
-                        "the first line is what the interviewer says, such as # “Now the servers crash.”");
+                        1, "the first line is what the interviewer says, such as # “Now the servers crash.”");
             }
-            Rules rules =
-                    AllRules.of(slug.text(), number)
-                            .orElseThrow(() ->
-                                    new UnreadableException(
-                                            0, "this lab has no rules: add them to AllRules.java"));
-            List<String> hints =
-                    Stream.of(text(folder + "hints.md").split("(?m)^\\d+\\. ", -1))
-                            .map(String::strip)
-                            .filter(hint -> !hint.isEmpty())
-                            .toList();
+            Rules rules = AllRules.of(slug.text(), number)
+                    .orElseThrow(() -> new UnreadableException(0, "this lab has no rules: add them to AllRules.java"));
+            List<String> hints = Stream.of(text(folder + "hints.md").split("(?m)^\\d+\\. ", -1))
+                    .map(String::strip)
+                    .filter(hint -> !hint.isEmpty())
+                    .toList();
             var solutions = new EnumMap<Language, Source>(Language.class);
             for (Language language : Language.values()) {
                 solutions.put(
-                        language,
-                        new Source(
-                                language,
-                                type,
-                                text(folder + "solution/" + Source.file(type, language))));
+                        language, new Source(language, type, text(folder + "solution/" + Source.file(type, language))));
             }
             var broken = new ArrayList<Stage.Broken>();
             for (String file : names(folder + "broken")) {
                 if (!file.endsWith(".json")) {
                     broken.add(
-                            broken(
-                                    folder + "broken/",
-                                    file,
-                                    Objects.requireNonNull(solutions.get(Language.PYTHON))));
+                            broken(folder + "broken/", file, Objects.requireNonNull(solutions.get(Language.PYTHON))));
                 }
             }
             int firstLine = statement.indexOf('\n');
@@ -174,19 +153,14 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
                     alternatives(folder + ALTERNATIVES + "/", type));
         }
 
-        private List<Stage.Alternative> alternatives(String folder, String type)
-                throws UnreadableException {
+        private List<Stage.Alternative> alternatives(String folder, String type) throws UnreadableException {
             var alternatives = new ArrayList<Stage.Alternative>();
             for (String file : has(folder) ? names(folder) : List.<String>of()) {
                 if (!file.endsWith(".json")) {
                     String text = text(folder + file);
                     var source = new Source(language(file, "an alternative"), type, text);
-                    alternatives.add(
-                            new Stage.Alternative(
-                                    file,
-                                    about(text, "how it works"),
-                                    source,
-                                    measured(folder + Stage.recordedFor(file))));
+                    alternatives.add(new Stage.Alternative(
+                            file, about(text, "how it works"), source, measured(folder + Stage.recordedFor(file))));
                 }
             }
             return alternatives;
@@ -194,8 +168,7 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
 
         private static Language language(String file, String what) throws UnreadableException {
             return Language.ofFileName(file)
-                    .orElseThrow(
-                            () -> new UnreadableException(0, what + " is in Java, Python or Go"));
+                    .orElseThrow(() -> new UnreadableException(0, what + " is in Java, Python or Go"));
         }
 
         private static String about(String code, String what) throws UnreadableException {
@@ -206,8 +179,7 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
             return first.substring(first.indexOf(' ') + 1);
         }
 
-        private Stage.Broken broken(String folder, String file, Source python)
-                throws UnreadableException {
+        private Stage.Broken broken(String folder, String file, Source python) throws UnreadableException {
             String text = text(folder + file);
             Language language = language(file, "a broken version");
             String about = about(text, "what's wrong");
@@ -217,13 +189,10 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
                         file,
                         about,
                         new Source(language, python.type(), text, Optional.of(python.text())),
-                        has(storyFile)
-                                ? Optional.of(Story.read(text(storyFile)))
-                                : Optional.empty());
+                        has(storyFile) ? Optional.of(Story.read(text(storyFile))) : Optional.empty());
             } catch (IllegalArgumentException e) {
                 throw new UnreadableException(
-                        0,
-                        "this isn't a story, so delete it and record it again: " + e.getMessage());
+                        0, "this isn't a story, so delete it and record it again: " + e.getMessage());
             }
         }
 
@@ -231,17 +200,20 @@ public record Labs(SortedMap<Slug, Lab> labs, List<Diagnostic> diagnostics) {
             var measured = new HashMap<String, Double>();
             try {
                 Map<?, ?> all = has(file) ? Values.read(text(file), Map.class) : Map.of();
-                all.forEach((label, value) ->
-                        measured.put(String.valueOf(label), Double.valueOf(String.valueOf(value))));
+                all.forEach(
+                        (label, value) -> measured.put(String.valueOf(label), Double.valueOf(String.valueOf(value))));
             } catch (IllegalArgumentException _) {
-                throw new UnreadableException(
-                        0, "these aren't measurements, so delete them and record them again");
+                throw new UnreadableException(0, "these aren't measurements, so delete them and record them again");
             }
             return measured;
         }
 
         private boolean has(String file) {
-            return root.resolve(FOLDER).resolve(slug.text()).resolve(file).toFile().exists();
+            return root.resolve(FOLDER)
+                    .resolve(slug.text())
+                    .resolve(file)
+                    .toFile()
+                    .exists();
         }
 
         private String text(String file) throws UnreadableException {

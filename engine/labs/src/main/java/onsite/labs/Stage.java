@@ -34,8 +34,7 @@ public record Stage(
     /// @param file such as `write-through.py`
     /// @param about how it works, from its first line
     /// @param measured what it yields, by the label of each measurement; empty until it's recorded
-    public record Alternative(
-            String file, String about, Source source, Map<String, Double> measured) {
+    public record Alternative(String file, String about, Source source, Map<String, Double> measured) {
         public Alternative {
             measured = Map.copyOf(measured);
         }

@@ -54,10 +54,7 @@ class FindingTest {
                 var judge = LabJudge.open(place, stage, source)) {
             for (int order = 1; order <= ORDERS; order++) {
                 var plan = new Search.Plan(known, stage.rules().stories(), order);
-                failures +=
-                        judge.judge(plan, Progress.NONE, _ -> false) instanceof LabResult.Failed
-                                ? 1
-                                : 0;
+                failures += judge.judge(plan, Progress.NONE, _ -> false) instanceof LabResult.Failed ? 1 : 0;
             }
         }
         return failures;

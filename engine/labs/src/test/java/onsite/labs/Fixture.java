@@ -25,20 +25,17 @@ public final class Fixture {
     }
 
     static Lab likeCounter() {
-        return Objects.requireNonNull(
-                LABS.labs().get(new Slug("like-counter")), LABS.diagnostics()::toString);
+        return Objects.requireNonNull(LABS.labs().get(new Slug("like-counter")), LABS.diagnostics()::toString);
     }
 
     private static Workshop open() {
         Path cache = Path.of("target/workshop").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         try {
-            Workshop workshop =
-                    Workshop.open(
-                            WorkshopSettings.in(cache)
-                                    .withToolchains(toolchains)
-                                    .forOneIn(Language.JAVA)
-                                    .forOnePerson());
+            Workshop workshop = Workshop.open(WorkshopSettings.in(cache)
+                    .withToolchains(toolchains)
+                    .forOneIn(Language.JAVA)
+                    .forOnePerson());
             Runtime.getRuntime().addShutdownHook(new Thread(workshop::close));
             return workshop;
         } catch (IOException e) {

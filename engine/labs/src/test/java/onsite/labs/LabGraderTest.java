@@ -40,20 +40,18 @@ class LabGraderTest {
     }
 
     private static String solution(int stage, Language language) {
-        return Objects.requireNonNull(LAB.stages().get(stage - 1).solutions().get(language)).text();
+        return Objects.requireNonNull(LAB.stages().get(stage - 1).solutions().get(language))
+                .text();
     }
 
-    private static Judgement judged(
-            int stage, Language language, String source, Scope scope, Progress progress)
+    private static Judgement judged(int stage, Language language, String source, Scope scope, Progress progress)
             throws InterruptedException {
-        var submission =
-                new Submission(
-                        new ExerciseId("lab", LAB.slug()),
-                        language,
-                        new TreeMap<>(Map.of(LAB.file(language), source)),
-                        Optional.empty());
-        return new LabGrader(LAB, LAB.stages().get(stage - 1), Fixture::workshop)
-                .grade(submission, scope, progress);
+        var submission = new Submission(
+                new ExerciseId("lab", LAB.slug()),
+                language,
+                new TreeMap<>(Map.of(LAB.file(language), source)),
+                Optional.empty());
+        return new LabGrader(LAB, LAB.stages().get(stage - 1), Fixture::workshop).grade(submission, scope, progress);
     }
 
     private static LabResult result(int stage, Language language, String source, Scope scope)
@@ -64,8 +62,7 @@ class LabGraderTest {
     /// A class with this body for `like` on line 5, and `global` on line 1.
     private static String counter(Language language, String global, String like) {
         return switch (language) {
-            case JAVA ->
-                    """
+            case JAVA -> """
                     class LikeCounter { %s
                         World world; int seen;
                         LikeCounter(World world) { this.world = world; }
@@ -74,20 +71,16 @@ class LabGraderTest {
                         }
                         void total(String client) {}
                     }
-                    """
-                            .formatted(global, like);
-            case PYTHON ->
-                    """
+                    """.formatted(global, like);
+            case PYTHON -> """
                     %s
                     class LikeCounter:
                         def __init__(self, world): self.world = world
                         def like(self, client):
                             %s
                         def total(self, client): pass
-                    """
-                            .formatted(global, like);
-            case GO ->
-                    """
+                    """.formatted(global, like);
+            case GO -> """
                     %s
                     type LikeCounter struct{ world *World; seen int }
                     func NewLikeCounter(world *World) *LikeCounter { return &LikeCounter{world: world} }
@@ -95,39 +88,31 @@ class LabGraderTest {
                         %s
                     }
                     func (c *LikeCounter) Total(client string) {}
-                    """
-                            .formatted(global, like);
+                    """.formatted(global, like);
         };
     }
 
     @Test
     void aSolutionPassesWithGradesBesideOurs() throws InterruptedException {
-        var passed =
-                (LabResult.Passed)
-                        result(1, Language.PYTHON, solution(1, Language.PYTHON), new Scope.All());
+        var passed = (LabResult.Passed) result(1, Language.PYTHON, solution(1, Language.PYTHON), new Scope.All());
 
         Stage first = LAB.stages().getFirst();
         assertThat(passed.stories()).isEqualTo(LabJudge.plan(first).total(first.rules()));
-        assertThat(passed.grades())
-                .isNotEmpty()
-                .allMatch(grade -> grade.ours().equals(Optional.of(grade.value())));
+        assertThat(passed.grades()).isNotEmpty().allMatch(grade -> grade.ours().equals(Optional.of(grade.value())));
     }
 
     @Test
     void aFailureIsAnnouncedThenShrunkAndAFixPassesItsStory() throws InterruptedException {
         var announced = new ArrayList<Verdict>();
-        var progress =
-                new Progress() {
-                    @Override
-                    public void explaining(Judgement verdict) {
-                        announced.add(verdict.verdict());
-                    }
-                };
+        var progress = new Progress() {
+            @Override
+            public void explaining(Judgement verdict) {
+                announced.add(verdict.verdict());
+            }
+        };
         String inMemory = solution(1, Language.GO);
 
-        var failed =
-                (LabResult.Failed)
-                        LabGrader.read(judged(2, Language.GO, inMemory, new Scope.All(), progress));
+        var failed = (LabResult.Failed) LabGrader.read(judged(2, Language.GO, inMemory, new Scope.All(), progress));
 
         assertThat(announced).containsExactly(Verdict.WRONG_ANSWER);
         Story story = failed.shown().story();
@@ -144,23 +129,16 @@ class LabGraderTest {
     @Test
     void allLanguagesDrawTheSameNumbers() throws InterruptedException {
         var drawn = new HashSet<String>();
-        for (var like :
-                Map.of(
-                                Language.JAVA,
-                                        "world.reply(client, List.of(world.random(1_000_000), world.random(1L << 60)));",
-                                Language.PYTHON,
-                                        "self.world.reply(client, [self.world.random(1_000_000), self.world.random(1 << 60)])",
-                                Language.GO,
-                                        "c.world.Reply(client, []int{c.world.Random(1_000_000), c.world.Random(1 << 60)})")
-                        .entrySet()) {
+        for (var like : Map.of(
+                        Language.JAVA, "world.reply(client, List.of(world.random(1_000_000), world.random(1L << 60)));",
+                        Language.PYTHON,
+                                "self.world.reply(client, [self.world.random(1_000_000), self.world.random(1 << 60)])",
+                        Language.GO, "c.world.Reply(client, []int{c.world.Random(1_000_000), c.world.Random(1 << 60)})")
+                .entrySet()) {
             var passed =
-                    (LabResult.Passed)
-                            result(
-                                    1,
-                                    like.getKey(),
-                                    counter(like.getKey(), "", like.getValue()),
-                                    ONE_LIKE);
-            drawn.add(passed.shown().orElseThrow().replay().requests().getFirst().result());
+                    (LabResult.Passed) result(1, like.getKey(), counter(like.getKey(), "", like.getValue()), ONE_LIKE);
+            drawn.add(
+                    passed.shown().orElseThrow().replay().requests().getFirst().result());
         }
         assertThat(drawn).singleElement().asString().matches("\\[\\d{1,6},\\d{10,}]");
     }
@@ -168,32 +146,18 @@ class LabGraderTest {
     @ParameterizedTest
     @EnumSource
     void aReplayShowsWhatAServerKnewAndPrinted(Language language) throws InterruptedException {
-        String source =
-                switch (language) {
-                    case JAVA ->
-                            counter(
-                                    language,
-                                    "",
-                                    "seen = 4; System.out.println(\"é\"); world.reply(client);");
-                    case PYTHON ->
-                            counter(
-                                    language,
-                                    "",
-                                    "self.seen = 4; print('é'); self.world.reply(client)");
-                    case GO ->
-                            counter(
-                                    language,
-                                    "import \"fmt\"",
-                                    "c.seen = 4; fmt.Println(\"é\"); c.world.Reply(client)");
-                };
+        String source = switch (language) {
+            case JAVA -> counter(language, "", "seen = 4; System.out.println(\"é\"); world.reply(client);");
+            case PYTHON -> counter(language, "", "self.seen = 4; print('é'); self.world.reply(client)");
+            case GO -> counter(language, "import \"fmt\"", "c.seen = 4; fmt.Println(\"é\"); c.world.Reply(client)");
+        };
 
-        Replay.Step step =
-                ((LabResult.Passed) result(1, language, source, ONE_LIKE))
-                        .shown()
-                        .orElseThrow()
-                        .replay()
-                        .steps()
-                        .getLast();
+        Replay.Step step = ((LabResult.Passed) result(1, language, source, ONE_LIKE))
+                .shown()
+                .orElseThrow()
+                .replay()
+                .steps()
+                .getLast();
 
         assertThat(step.changed()).isEqualTo(Map.of("seen", "4"));
         assertThat(step.printed()).isEqualTo("é\n");
@@ -201,18 +165,14 @@ class LabGraderTest {
 
     @Test
     void javaSendsRecordsPlainClassesEnumsAndArrays() throws InterruptedException {
-        String types =
-                "enum Role { LEADER } record Entry(long term, Role role, Map<Integer, Set<String>> sets) {}"
-                        + " static class Box { final int[] values; Box(int[] values) { this.values = values; } }"
-                        + " void got(String from, String client, List<Entry> entries, Box box) {"
-                        + " world.reply(client, entries.get(0).sets().get(3).contains(\"\\t\\\"😀\") + \" \" + entries.get(0).role() + box.values[1]); }";
-        String like =
-                "var entry = new Entry(1, Role.LEADER, Map.of(3, Set.of(\"\\t\\\"😀\")));"
-                        + " world.send(\"n2\", \"got\", client, List.of(world.fromJson(world.toJson(entry), Entry.class)), new Box(new int[] {1, 2}));";
+        String types = "enum Role { LEADER } record Entry(long term, Role role, Map<Integer, Set<String>> sets) {}"
+                + " static class Box { final int[] values; Box(int[] values) { this.values = values; } }"
+                + " void got(String from, String client, List<Entry> entries, Box box) {"
+                + " world.reply(client, entries.get(0).sets().get(3).contains(\"\\t\\\"😀\") + \" \" + entries.get(0).role() + box.values[1]); }";
+        String like = "var entry = new Entry(1, Role.LEADER, Map.of(3, Set.of(\"\\t\\\"😀\")));"
+                + " world.send(\"n2\", \"got\", client, List.of(world.fromJson(world.toJson(entry), Entry.class)), new Box(new int[] {1, 2}));";
 
-        var passed =
-                (LabResult.Passed)
-                        result(1, Language.JAVA, counter(Language.JAVA, types, like), ONE_LIKE);
+        var passed = (LabResult.Passed) result(1, Language.JAVA, counter(Language.JAVA, types, like), ONE_LIKE);
 
         assertThat(passed.shown().orElseThrow().replay().requests().getFirst().result())
                 .isEqualTo("\"true LEADER2\"");
@@ -220,16 +180,8 @@ class LabGraderTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                arguments(
-                        Language.JAVA,
-                        "",
-                        "while (seen == 0) {}",
-                        "doesn't return from like, at line 5"),
-                arguments(
-                        Language.PYTHON,
-                        "",
-                        "while True: pass",
-                        "doesn't return from like, at line 5"),
+                arguments(Language.JAVA, "", "while (seen == 0) {}", "doesn't return from like, at line 5"),
+                arguments(Language.PYTHON, "", "while True: pass", "doesn't return from like, at line 5"),
                 arguments(Language.GO, "", "for c.seen == 0 {}", "doesn't return from like"),
                 arguments(
                         Language.JAVA,
@@ -246,17 +198,10 @@ class LabGraderTest {
                         "",
                         "for { c.world.Send(\"n2\", \"like\") }",
                         "line 5: one call sends or writes more than"),
-                arguments(
-                        Language.JAVA,
-                        "",
-                        "seen = 1 / seen;",
-                        "line 5: ArithmeticException: / by zero"),
+                arguments(Language.JAVA, "", "seen = 1 / seen;", "line 5: ArithmeticException: / by zero"),
                 arguments(Language.PYTHON, "", "{}['n1']", "line 5: KeyError: 'n1'"),
                 arguments(
-                        Language.GO,
-                        "",
-                        "c.seen = 1 / c.seen",
-                        "line 5: panic: runtime error: integer divide by zero"),
+                        Language.GO, "", "c.seen = 1 / c.seen", "line 5: panic: runtime error: integer divide by zero"),
                 arguments(Language.JAVA, "", "like(client);", "a method calls itself without end"),
                 arguments(Language.JAVA, "", "System.exit(0);", "ends the whole program in like"),
                 arguments(Language.PYTHON, "", "x = bytearray(b'x') * (1 << 30)", "memory"),
@@ -275,17 +220,9 @@ class LabGraderTest {
                         "",
                         "world.send(\"n2\", \"total\", 1);",
                         "total(String) can't be called with [\"n1\",1]"),
-                arguments(
-                        Language.PYTHON,
-                        "",
-                        "self.world.send('n9', 'like')",
-                        "there's no server \"n9\""),
+                arguments(Language.PYTHON, "", "self.world.send('n9', 'like')", "there's no server \"n9\""),
                 arguments(Language.PYTHON, "", "self.world.reply('n2')", "\"n2\" isn't a client"),
-                arguments(
-                        Language.PYTHON,
-                        "",
-                        "self.world.reply(client, 1 << 70)",
-                        "Numbers have at most 64 bits"),
+                arguments(Language.PYTHON, "", "self.world.reply(client, 1 << 70)", "Numbers have at most 64 bits"),
                 arguments(
                         Language.GO,
                         "type Entry struct{ term int }",
@@ -296,8 +233,7 @@ class LabGraderTest {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("mistakes")
-    void codeThatGoesWrongGetsASentence(
-            Language language, String global, String like, String sentence)
+    void codeThatGoesWrongGetsASentence(Language language, String global, String like, String sentence)
             throws InterruptedException {
         assertThat(result(1, language, counter(language, global, like), ONE_LIKE))
                 .isInstanceOfSatisfying(
@@ -307,38 +243,22 @@ class LabGraderTest {
 
     static Stream<Arguments> refusals() {
         return Stream.of(
-                arguments(
-                        Language.GO, "var likes=0", "likes++", 1, "Your code changes likes, which"),
+                arguments(Language.GO, "var likes=0", "likes++", 1, "Your code changes likes, which"),
                 arguments(
                         Language.JAVA,
                         "static int likes;",
                         "likes++;",
                         1,
                         "Your code changes likes, which all servers would share"),
-                arguments(
-                        Language.PYTHON,
-                        "likes = []",
-                        "likes.append(1)",
-                        1,
-                        "Your code changes likes, which"),
+                arguments(Language.PYTHON, "likes = []", "likes.append(1)", 1, "Your code changes likes, which"),
                 arguments(
                         Language.GO,
                         "var likes = map[string]int{}",
                         "likes[client]++",
                         1,
                         "Your code changes likes, which"),
-                arguments(
-                        Language.JAVA,
-                        "",
-                        "seen = new Random().nextInt();",
-                        5,
-                        "Use world.random(bound)"),
-                arguments(
-                        Language.PYTHON,
-                        "import time",
-                        "self.at = time.time()",
-                        5,
-                        "Use world.now"),
+                arguments(Language.JAVA, "", "seen = new Random().nextInt();", 5, "Use world.random(bound)"),
+                arguments(Language.PYTHON, "import time", "self.at = time.time()", 5, "Use world.now"),
                 arguments(Language.GO, "", "go c.Total(client)", 5, "Use world.After"),
                 arguments(Language.JAVA, "", "seen = client;", 5, "incompatible types"),
                 arguments(Language.PYTHON, "", "if", 5, "SyntaxError"),
@@ -348,10 +268,8 @@ class LabGraderTest {
     @ParameterizedTest
     @MethodSource("refusals")
     void codeThatCantBeSeveralServersIsRefusedAtItsLine(
-            Language language, String global, String like, int line, String sentence)
-            throws InterruptedException {
-        var refused =
-                (LabResult.Refused) result(1, language, counter(language, global, like), ONE_LIKE);
+            Language language, String global, String like, int line, String sentence) throws InterruptedException {
+        var refused = (LabResult.Refused) result(1, language, counter(language, global, like), ONE_LIKE);
 
         assertThat(refused.messages().getFirst().message()).contains(sentence);
         assertThat(refused.messages().getFirst().line()).isEqualTo(line);
@@ -367,11 +285,8 @@ class LabGraderTest {
 
     @Test
     void whatAGlobalVariablePrintsIsIgnored() throws InterruptedException {
-        String source =
-                counter(
-                        Language.GO,
-                        "import \"fmt\"; var _, _ = fmt.Print(\"already\\nhalf\")",
-                        "c.world.Reply(client)");
+        String source = counter(
+                Language.GO, "import \"fmt\"; var _, _ = fmt.Print(\"already\\nhalf\")", "c.world.Reply(client)");
 
         assertThat(result(1, Language.GO, source, ONE_LIKE)).isInstanceOf(LabResult.Passed.class);
     }
@@ -379,11 +294,9 @@ class LabGraderTest {
     @Test
     void aStoryFromElsewhereGetsNoVerdict() throws InterruptedException {
         String source = solution(1, Language.PYTHON);
-        Story other =
-                new Story(3, 1, List.of(Request.of(1, 1, "bank", "like")), List.of(), List.of());
+        Story other = new Story(3, 1, List.of(Request.of(1, 1, "bank", "like")), List.of(), List.of());
 
-        assertThat(result(1, Language.PYTHON, source, custom(other)))
-                .isInstanceOf(LabResult.Undecided.class);
+        assertThat(result(1, Language.PYTHON, source, custom(other))).isInstanceOf(LabResult.Undecided.class);
         assertThat(result(1, Language.PYTHON, source, new Scope.Custom(List.of("{}"))))
                 .isInstanceOf(LabResult.Undecided.class);
     }

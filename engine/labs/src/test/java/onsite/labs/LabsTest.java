@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LabsTest {
-    @TempDir private Path root;
+    @TempDir
+    private Path root;
 
     @Test
     void everyLabLoadsWithHintsAndFairStoriesThatSurviveJson() {
@@ -26,10 +27,7 @@ class LabsTest {
             for (Stage stage : lab.stages()) {
                 String name = lab.slug() + " " + stage.number();
                 assertThat(stage.hints()).as(name).hasSizeGreaterThan(1);
-                assertThat(stage.known())
-                        .as(name)
-                        .hasSameSizeAs(stage.broken())
-                        .allMatch(stage.rules()::isFair);
+                assertThat(stage.known()).as(name).hasSameSizeAs(stage.broken()).allMatch(stage.rules()::isFair);
                 for (int seed = 0; seed < 24; seed++) {
                     Story story = stage.rules().story(new Random(seed), 2 + seed % 12);
                     assertThat(Story.read(story.json())).as(name).isEqualTo(story);
@@ -42,18 +40,14 @@ class LabsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     stage-2/statement.md           | Now crash.    | the first line is what the interviewer says
                     stage-1/broken/sends-once.py   | pass          | the first line is a comment
                     stage-1/broken/sends-once.json | {"servers":0} | this isn't a story
                     stage-1/broken/notes.txt       | # Later.      | a broken version is in Java, Python or Go
                     stage-1/solution/measured.json | [1]           | these aren't measurements
                     """)
-    void anAuthorsMistakeNamesItsFile(String file, String text, String sentence)
-            throws IOException {
+    void anAuthorsMistakeNamesItsFile(String file, String text, String sentence) throws IOException {
         Path from = Fixture.CONTENT.resolve("labs/like-counter");
         Path to = Files.createDirectory(root.resolve("labs")).resolve("like-counter");
         try (Stream<Path> files = Files.walk(from)) {

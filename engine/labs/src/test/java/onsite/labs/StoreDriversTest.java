@@ -22,11 +22,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// The same disk in each language. `put` uses all of it, `remove` overfills it, and `get` reads.
 @Tag("slow")
 class StoreDriversTest {
-    private static final Lab LAB =
-            Objects.requireNonNull(Fixture.LABS.labs().get(new Slug("power-failure")));
+    private static final Lab LAB = Objects.requireNonNull(Fixture.LABS.labs().get(new Slug("power-failure")));
 
-    private static final String JAVA =
-            """
+    private static final String JAVA = """
             class Store {
                 World w; Disk d;
                 Store(World world) { w = world; d = world.disk(); }
@@ -42,8 +40,7 @@ class StoreDriversTest {
                 void remove(String client, String key) { d.append("a", "123"); }
             }
             """;
-    private static final String PYTHON =
-            """
+    private static final String PYTHON = """
             class Store:
                 def __init__(self, world): self.w, self.d = world, world.disk
                 def put(self, client, key, value):
@@ -57,8 +54,7 @@ class StoreDriversTest {
                 def get(self, client, key): self.w.reply(client, self.d.read_at("b", 1, 99) + self.d.read_at("b", 50, 1))
                 def remove(self, client, key): self.d.append("a", "123")
             """;
-    private static final String GO =
-            """
+    private static final String GO = """
             type Store struct { w *World; d Disk }
             func NewStore(world *World) *Store { return &Store{world, world.Disk} }
             func (s *Store) Put(client, key, value string) {
@@ -77,24 +73,22 @@ class StoreDriversTest {
     @ParameterizedTest
     @EnumSource
     void filesChangeInPlaceFillTheDiskAndCountWhatIsRead(Language language) throws Exception {
-        String code =
-                switch (language) {
-                    case JAVA -> JAVA;
-                    case PYTHON -> PYTHON;
-                    case GO -> GO;
-                };
-        var story =
-                new Story(
-                        1,
-                        1,
-                        List.of(
-                                Request.of(10, 1, "n1", "put", "k", "v"),
-                                Request.of(30, 1, "n1", "get", "k"),
-                                Request.of(40, 1, "n1", Request.RESTART),
-                                Request.of(40, 1, "n1", "get", "k"),
-                                Request.of(50, 1, "n1", "remove", "k")),
-                        List.of(Fault.of(Fault.Kind.FULL_DISK, 1, 99, 11, "n1")),
-                        List.of());
+        String code = switch (language) {
+            case JAVA -> JAVA;
+            case PYTHON -> PYTHON;
+            case GO -> GO;
+        };
+        var story = new Story(
+                1,
+                1,
+                List.of(
+                        Request.of(10, 1, "n1", "put", "k", "v"),
+                        Request.of(30, 1, "n1", "get", "k"),
+                        Request.of(40, 1, "n1", Request.RESTART),
+                        Request.of(40, 1, "n1", "get", "k"),
+                        Request.of(50, 1, "n1", "remove", "k")),
+                List.of(Fault.of(Fault.Kind.FULL_DISK, 1, 99, 11, "n1")),
+                List.of());
         Run run = Run.of(LAB.stages().getLast().rules(), story);
 
         try (Workplace place = Fixture.workshop().enter(Progress.NONE);
@@ -105,8 +99,7 @@ class StoreDriversTest {
         assertThat(run.answers())
                 .filteredOn(Answer::isOk)
                 .extracting(Answer::result)
-                .containsExactly(
-                        List.of(true, false, true, 7L, List.of("a", "b")), "1xy  z", "1xy  z");
+                .containsExactly(List.of(true, false, true, 7L, List.of("a", "b")), "1xy  z", "1xy  z");
         assertThat(run.diskUses())
                 .filteredOn(it -> it.kind() == DiskUse.Kind.READ)
                 .extracting(DiskUse::bytes)

@@ -26,9 +26,7 @@ final class Counter implements Model<Value> {
             return Optional.of(seen.map(Value::new).orElse(state));
         }
         long then = number + change(operation);
-        return seen.isPresent() && seen.get() != then
-                ? Optional.empty()
-                : Optional.of(new Value(then));
+        return seen.isPresent() && seen.get() != then ? Optional.empty() : Optional.of(new Value(then));
     }
 
     private static long change(Operation operation) {
@@ -75,27 +73,20 @@ final class Counter implements Model<Value> {
             return Optional.empty();
         }
         String bound = least == most ? "" : number < least ? "at least " : "at most ";
-        return Optional.of(
-                "Client %d %s, but the counter was %s%d by then."
-                        .formatted(
-                                last.process(), did(last), bound, number < least ? least : most));
+        return Optional.of("Client %d %s, but the counter was %s%d by then."
+                .formatted(last.process(), did(last), bound, number < least ? least : most));
     }
 
     @Override
     public Optional<String> mistake(Operation operation) {
         return switch (operation.function()) {
             case "read" ->
-                    operation.finished()
-                            ? number("The read of a counter returns", operation.result())
-                            : Optional.empty();
+                operation.finished() ? number("The read of a counter returns", operation.result()) : Optional.empty();
             case "add", "increment", "inc", "decrement", "dec" ->
-                    operation.argument() == null
-                            ? Optional.empty()
-                            : number(operation.function() + " needs", operation.argument());
-            default ->
-                    Optional.of(
-                            "A counter has add, increment, decrement and read, not "
-                                    + operation.function());
+                operation.argument() == null
+                        ? Optional.empty()
+                        : number(operation.function() + " needs", operation.argument());
+            default -> Optional.of("A counter has add, increment, decrement and read, not " + operation.function());
         };
     }
 

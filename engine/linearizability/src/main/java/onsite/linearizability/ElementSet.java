@@ -51,9 +51,7 @@ final class ElementSet implements Model<ElementSet.Elements> {
     @Override
     public Optional<Elements> step(Elements state, Operation operation) {
         if (operation.function().equals("read")) {
-            return !operation.finished() || reads(state, operation)
-                    ? Optional.of(state)
-                    : Optional.empty();
+            return !operation.finished() || reads(state, operation) ? Optional.of(state) : Optional.empty();
         }
         Object element = operation.argument();
         return Membership.INSTANCE
@@ -95,24 +93,20 @@ final class ElementSet implements Model<ElementSet.Elements> {
                         .add(operation);
             } else if (operation.finished()) {
                 reads.add(operation);
-                elements(operation)
-                        .forEach(each ->
-                                byElement.computeIfAbsent(new Value(each), _ -> new ArrayList<>()));
+                elements(operation).forEach(each -> byElement.computeIfAbsent(new Value(each), _ -> new ArrayList<>()));
             }
         }
         for (Operation read : reads) {
             Set<Value> present = new HashSet<>();
             elements(read).forEach(each -> present.add(new Value(each)));
-            byElement.forEach((element, part) ->
-                    part.add(
-                            new Operation(
-                                    read.process(),
-                                    "contains",
-                                    read.key(),
-                                    element.content(),
-                                    present.contains(element),
-                                    read.call(),
-                                    read.end())));
+            byElement.forEach((element, part) -> part.add(new Operation(
+                    read.process(),
+                    "contains",
+                    read.key(),
+                    element.content(),
+                    present.contains(element),
+                    read.call(),
+                    read.end())));
         }
         return new Projections(
                 byElement.values().stream()
@@ -126,21 +120,15 @@ final class ElementSet implements Model<ElementSet.Elements> {
         return switch (operation.function()) {
             case "add", "remove" -> Optional.empty();
             case "contains" ->
-                    !operation.finished() || operation.result() instanceof Boolean
-                            ? Optional.empty()
-                            : Optional.of(
-                                    "contains returns true or false, not "
-                                            + Value.text(operation.result()));
+                !operation.finished() || operation.result() instanceof Boolean
+                        ? Optional.empty()
+                        : Optional.of("contains returns true or false, not " + Value.text(operation.result()));
             case "read" ->
-                    !operation.finished() || operation.result() instanceof List<?>
-                            ? Optional.empty()
-                            : Optional.of(
-                                    "The read of a set returns a list, such as [1, 2], not "
-                                            + Value.text(operation.result()));
-            default ->
-                    Optional.of(
-                            "A set has add, remove, contains and read, not "
-                                    + operation.function());
+                !operation.finished() || operation.result() instanceof List<?>
+                        ? Optional.empty()
+                        : Optional.of("The read of a set returns a list, such as [1, 2], not "
+                                + Value.text(operation.result()));
+            default -> Optional.of("A set has add, remove, contains and read, not " + operation.function());
         };
     }
 
@@ -172,8 +160,7 @@ final class ElementSet implements Model<ElementSet.Elements> {
         @Override
         Optional<Value> found(Operation operation) {
             if (!(operation.result() instanceof Boolean yes)
-                    || (!operation.function().equals("contains")
-                            && yes.equals(operation.argument()))) {
+                    || (!operation.function().equals("contains") && yes.equals(operation.argument()))) {
                 return Optional.empty();
             }
             return Optional.of(value(operation.function().equals("add") != yes));

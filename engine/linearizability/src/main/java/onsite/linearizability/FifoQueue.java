@@ -84,9 +84,7 @@ final class FifoQueue implements Model<FifoQueue.Items> {
         if (state.size() == 0) {
             return operation.mayReturn(null) ? Optional.of(state) : Optional.empty();
         }
-        return operation.mayReturn(state.first())
-                ? Optional.of(state.withoutFirst())
-                : Optional.empty();
+        return operation.mayReturn(state.first()) ? Optional.of(state.withoutFirst()) : Optional.empty();
     }
 
     static boolean enqueues(Operation operation) {
@@ -108,9 +106,7 @@ final class FifoQueue implements Model<FifoQueue.Items> {
     public List<List<Operation>> groups(List<Operation> operations) {
         return operations.stream().anyMatch(each -> !enqueues(each) && !each.finished())
                 ? List.of(operations)
-                : Groups.by(
-                        operations,
-                        each -> onlyReads(each) ? List.of() : List.of(new Value(value(each))));
+                : Groups.by(operations, each -> onlyReads(each) ? List.of() : List.of(new Value(value(each))));
     }
 
     static @Nullable Object value(Operation operation) {
@@ -130,21 +126,16 @@ final class FifoQueue implements Model<FifoQueue.Items> {
             return Optional.empty();
         }
         String client = "Client " + last.process() + " ";
-        List<Operation> earlier =
-                all.stream()
-                        .filter(each -> !each.equals(last) && each.call() < last.end())
-                        .toList();
+        List<Operation> earlier = all.stream()
+                .filter(each -> !each.equals(last) && each.call() < last.end())
+                .toList();
         if (last.result() == null) {
             return inside(earlier, last)
-                    .map(value ->
-                            client
-                                    + "found the queue empty, but %s was in it the whole time."
-                                            .formatted(value));
+                    .map(value -> client + "found the queue empty, but %s was in it the whole time.".formatted(value));
         }
-        List<Operation> same =
-                earlier.stream()
-                        .filter(each -> Objects.equals(value(each), last.result()))
-                        .toList();
+        List<Operation> same = earlier.stream()
+                .filter(each -> Objects.equals(value(each), last.result()))
+                .toList();
         List<Operation> sources = same.stream().filter(FifoQueue::enqueues).toList();
         String value = Value.text(last.result());
         if (sources.isEmpty()) {
@@ -153,20 +144,19 @@ final class FifoQueue implements Model<FifoQueue.Items> {
         if (sources.size() > 1) {
             return Optional.empty();
         }
-        Optional<Operation> twice = same.stream().filter(each -> !enqueues(each)).findFirst();
+        Optional<Operation> twice =
+                same.stream().filter(each -> !enqueues(each)).findFirst();
         if (twice.isPresent()) {
-            return Optional.of(
-                    client
-                            + "dequeued %s, and so did client %d, but it was enqueued only once."
-                                    .formatted(value, twice.get().process()));
+            return Optional.of(client
+                    + "dequeued %s, and so did client %d, but it was enqueued only once."
+                            .formatted(value, twice.get().process()));
         }
         return inside(
                         earlier.stream()
                                 .filter(each -> !enqueues(each) || each.before(sources.getFirst()))
                                 .toList(),
                         last)
-                .map(ahead ->
-                        client + did(last) + ", but " + ahead + " was ahead of it in the queue.");
+                .map(ahead -> client + did(last) + ", but " + ahead + " was ahead of it in the queue.");
     }
 
     /// A value that was surely in the queue as long as the operation took.
@@ -177,11 +167,9 @@ final class FifoQueue implements Model<FifoQueue.Items> {
         return earlier.stream()
                 .filter(FifoQueue::enqueues)
                 .filter(each -> each.before(during))
-                .filter(each ->
-                        earlier.stream()
-                                .filter(other -> !enqueues(other))
-                                .noneMatch(
-                                        other -> Objects.equals(other.result(), each.argument())))
+                .filter(each -> earlier.stream()
+                        .filter(other -> !enqueues(other))
+                        .noneMatch(other -> Objects.equals(other.result(), each.argument())))
                 .max(Comparator.comparingInt(Operation::call))
                 .map(each -> Value.text(each.argument()));
     }
@@ -194,8 +182,7 @@ final class FifoQueue implements Model<FifoQueue.Items> {
                     yield Optional.of(operation.function() + " needs a value");
                 }
                 yield Boolean.FALSE.equals(operation.result())
-                        ? Optional.of(
-                                "If the queue refused the value, the type must be fail, not ok")
+                        ? Optional.of("If the queue refused the value, the type must be fail, not ok")
                         : Optional.empty();
             }
             case "dequeue", "take", "poll" -> Optional.empty();
@@ -208,8 +195,6 @@ final class FifoQueue implements Model<FifoQueue.Items> {
         if (enqueues(operation)) {
             return "enqueued " + Value.text(operation.argument());
         }
-        return operation.result() == null
-                ? "found the queue empty"
-                : "dequeued " + Value.text(operation.result());
+        return operation.result() == null ? "found the queue empty" : "dequeued " + Value.text(operation.result());
     }
 }

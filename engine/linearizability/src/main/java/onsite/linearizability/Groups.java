@@ -13,8 +13,7 @@ final class Groups {
 
     private Groups() {}
 
-    static List<List<Operation>> by(
-            List<Operation> operations, Function<Operation, List<?>> values) {
+    static List<List<Operation>> by(List<Operation> operations, Function<Operation, List<?>> values) {
         var groups = new Groups();
         Map<Object, List<Operation>> result = new LinkedHashMap<>();
         for (Operation operation : operations) {

@@ -16,9 +16,7 @@ final class KeyValue extends SingleValue {
 
     @Override
     Optional<Value> left(Operation operation) {
-        return operation.function().equals("put")
-                ? Optional.of(value(operation.argument()))
-                : Optional.empty();
+        return operation.function().equals("put") ? Optional.of(value(operation.argument())) : Optional.empty();
     }
 
     @Override
@@ -54,16 +52,12 @@ final class KeyValue extends SingleValue {
     /// What `append` leaves depends on everything before it.
     @Override
     public List<List<Operation>> groups(List<Operation> operations) {
-        return operations.stream().anyMatch(KeyValue::appends)
-                ? List.of(operations)
-                : super.groups(operations);
+        return operations.stream().anyMatch(KeyValue::appends) ? List.of(operations) : super.groups(operations);
     }
 
     @Override
     public Optional<String> reason(List<Operation> all, List<Operation> proof, Operation last) {
-        return all.stream().anyMatch(KeyValue::appends)
-                ? Optional.empty()
-                : super.reason(all, proof, last);
+        return all.stream().anyMatch(KeyValue::appends) ? Optional.empty() : super.reason(all, proof, last);
     }
 
     @Override
@@ -71,11 +65,9 @@ final class KeyValue extends SingleValue {
         return switch (operation.function()) {
             case "get", "put" -> Optional.empty();
             case "append" ->
-                    operation.argument() instanceof String
-                            ? Optional.empty()
-                            : Optional.of(
-                                    "append needs a string, such as \"a\", not "
-                                            + Value.text(operation.argument()));
+                operation.argument() instanceof String
+                        ? Optional.empty()
+                        : Optional.of("append needs a string, such as \"a\", not " + Value.text(operation.argument()));
             default -> Optional.of("A kv has get, put and append, not " + operation.function());
         };
     }

@@ -22,15 +22,11 @@ public final class Linearizability {
 
     /// Never guesses: if the budget runs out, the result is [Result.Undecided].
     public static <S> Result check(History history, Model<S> model, Budget budget) {
-        Map<String, List<Operation>> byKey =
-                history.operations().stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Operation::key, TreeMap::new, Collectors.toList()));
-        List<List<Operation>> open =
-                byKey.values().stream()
-                        .sorted(Comparator.comparingInt((List<Operation> object) -> object.size()))
-                        .toList();
+        Map<String, List<Operation>> byKey = history.operations().stream()
+                .collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()));
+        List<List<Operation>> open = byKey.values().stream()
+                .sorted(Comparator.comparingInt((List<Operation> object) -> object.size()))
+                .toList();
         for (Budget round : List.of(budget.atMost(FIRST_ROUND), budget)) {
             var undecided = new ArrayList<List<Operation>>();
             for (List<Operation> object : open) {

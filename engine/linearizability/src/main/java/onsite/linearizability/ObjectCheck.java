@@ -39,11 +39,7 @@ final class ObjectCheck<S> {
         return switch (search.from(model.start(), budget)) {
             case FOUND -> new Result.Linearizable();
             case GAVE_UP -> new Result.Undecided();
-            case NONE ->
-                    violation(
-                            all,
-                            part,
-                            new ShortProof<>(model, budget).shrink(part, search.stuckAt()));
+            case NONE -> violation(all, part, new ShortProof<>(model, budget).shrink(part, search.stuckAt()));
         };
     }
 
@@ -66,19 +62,19 @@ final class ObjectCheck<S> {
     /// them.
     private Result violation(List<Operation> all, List<Operation> part, List<Operation> shrunk) {
         Set<Integer> calls = shrunk.stream().map(Operation::call).collect(Collectors.toSet());
-        List<Operation> proof = part.stream().filter(each -> calls.contains(each.call())).toList();
-        int end =
-                shrunk.stream()
-                        .filter(Operation::finished)
-                        .mapToInt(Operation::end)
-                        .max()
-                        .orElseThrow();
-        Operation last = proof.stream().filter(each -> each.end() == end).findAny().orElseThrow();
+        List<Operation> proof =
+                part.stream().filter(each -> calls.contains(each.call())).toList();
+        int end = shrunk.stream()
+                .filter(Operation::finished)
+                .mapToInt(Operation::end)
+                .max()
+                .orElseThrow();
+        Operation last =
+                proof.stream().filter(each -> each.end() == end).findAny().orElseThrow();
         return new Result.Violation(
                 model.reason(part, proof, last)
-                        .orElseGet(() ->
-                                "No order of these operations explains why client %d %s."
-                                        .formatted(last.process(), model.did(last))),
+                        .orElseGet(() -> "No order of these operations explains why client %d %s."
+                                .formatted(last.process(), model.did(last))),
                 all.stream().filter(each -> calls.contains(each.call())).toList());
     }
 }

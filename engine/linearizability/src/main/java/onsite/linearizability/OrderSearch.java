@@ -53,11 +53,10 @@ final class OrderSearch<S> {
 
     OrderSearch(Model<S> model, List<Operation> all) {
         this.model = model;
-        List<Operation> ended =
-                all.stream()
-                        .filter(Operation::finished)
-                        .sorted(Comparator.comparingInt(Operation::end))
-                        .toList();
+        List<Operation> ended = all.stream()
+                .filter(Operation::finished)
+                .sorted(Comparator.comparingInt(Operation::end))
+                .toList();
         List<Operation> ordered = new ArrayList<>(ended);
         all.stream()
                 .filter(operation -> !operation.finished() && !model.onlyReads(operation))
@@ -121,7 +120,8 @@ final class OrderSearch<S> {
                 path.pop();
             } else if (seen.add(following.get())) {
                 if (seen.size() > budget.statesMax()
-                        || (seen.size() % CLOCK_INTERVAL == 0 && budget.expired().getAsBoolean())) {
+                        || (seen.size() % CLOCK_INTERVAL == 0
+                                && budget.expired().getAsBoolean())) {
                     return Outcome.GAVE_UP;
                 }
                 path.push(following.get());
@@ -160,7 +160,9 @@ final class OrderSearch<S> {
                     if (i < finished
                             && model.onlyReads(operations[i])
                             && !happened(i)
-                            && model.step(state, operations[i]).filter(state::equals).isPresent()) {
+                            && model.step(state, operations[i])
+                                    .filter(state::equals)
+                                    .isPresent()) {
                         tried = choice.length;
                         return Optional.of(after(i, state));
                     }
@@ -172,8 +174,7 @@ final class OrderSearch<S> {
                     continue;
                 }
                 Optional<S> then = model.step(state, operations[i]);
-                if (then.isPresent()
-                        && (skipped == null || !then.equals(model.step(skipped, operations[i])))) {
+                if (then.isPresent() && (skipped == null || !then.equals(model.step(skipped, operations[i])))) {
                     return Optional.of(after(i, then.get()));
                 }
             }
@@ -202,10 +203,7 @@ final class OrderSearch<S> {
             int reached = Math.min(next + 1 + passed, finished);
             int kept = passed - (next + 1 + passed - reached);
             return new Configuration(
-                    reached,
-                    kept == 0 ? ahead : Arrays.copyOfRange(ahead, kept, ahead.length),
-                    then,
-                    null);
+                    reached, kept == 0 ? ahead : Arrays.copyOfRange(ahead, kept, ahead.length), then, null);
         }
 
         @Override

@@ -47,8 +47,7 @@ final class QueueOrder {
     static Optional<QueueOrder> of(List<Operation> operations) {
         var order = new QueueOrder();
         for (Operation each : operations) {
-            if (FifoQueue.enqueues(each)
-                    && order.items.put(new Value(each.argument()), new Item(each, null)) != null) {
+            if (FifoQueue.enqueues(each) && order.items.put(new Value(each.argument()), new Item(each, null)) != null) {
                 return Optional.empty();
             }
         }
@@ -75,18 +74,16 @@ final class QueueOrder {
     }
 
     Model.Projections projections(FifoQueue model) {
-        List<Operation> suspects =
-                Stream.of(strange, tooEarly(), notEmpty())
-                        .filter(found -> !found.isEmpty())
-                        .findFirst()
-                        .orElse(List.of());
+        List<Operation> suspects = Stream.of(strange, tooEarly(), notEmpty())
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
         if (suspects.isEmpty()) {
             return new Model.Projections(List.of(), true);
         }
-        List<Operation> part =
-                Stream.concat(suspects.stream(), unfinished.stream())
-                        .sorted(Comparator.comparingInt(Operation::call))
-                        .toList();
+        List<Operation> part = Stream.concat(suspects.stream(), unfinished.stream())
+                .sorted(Comparator.comparingInt(Operation::call))
+                .toList();
         return new Model.Projections(List.of(new Model.Projection(model, part)), false);
     }
 

@@ -25,23 +25,14 @@ public final class Recorder {
     /// The client starts an operation.
     ///
     /// @throws IllegalStateException if its last one hasn't ended
-    public synchronized Operation invoke(
-            int process, String function, String key, @Nullable Object argument) {
+    public synchronized Operation invoke(int process, String function, String key, @Nullable Object argument) {
         Operation last = open.get(process);
         if (last != null) {
-            throw new IllegalStateException(
-                    "Process %d can't start a %s, because its %s hasn't ended"
-                            .formatted(process, function, last.function()));
+            throw new IllegalStateException("Process %d can't start a %s, because its %s hasn't ended"
+                    .formatted(process, function, last.function()));
         }
         var operation =
-                new Operation(
-                        process,
-                        function,
-                        key,
-                        Value.normal(argument),
-                        null,
-                        position++,
-                        Operation.NEVER);
+                new Operation(process, function, key, Value.normal(argument), null, position++, Operation.NEVER);
         open.put(process, operation);
         return operation;
     }
@@ -51,15 +42,14 @@ public final class Recorder {
     /// @throws IllegalStateException if the client hasn't started one
     public synchronized Operation ok(int process, @Nullable Object result) {
         Operation started = close(process);
-        var operation =
-                new Operation(
-                        process,
-                        started.function(),
-                        started.key(),
-                        started.argument(),
-                        Value.normal(result),
-                        started.call(),
-                        position++);
+        var operation = new Operation(
+                process,
+                started.function(),
+                started.key(),
+                started.argument(),
+                Value.normal(result),
+                started.call(),
+                position++);
         closed.add(operation);
         return operation;
     }
@@ -84,17 +74,15 @@ public final class Recorder {
         Operation started = open.remove(process);
         if (started == null) {
             throw new IllegalStateException(
-                    "Process %d can't end an operation, because it hasn't started one"
-                            .formatted(process));
+                    "Process %d can't end an operation, because it hasn't started one".formatted(process));
         }
         return started;
     }
 
     /// Everything so far. Operations that haven't ended are indeterminate.
     public synchronized History history() {
-        return new History(
-                Stream.concat(closed.stream(), open.values().stream())
-                        .sorted(Comparator.comparingInt(Operation::call))
-                        .toList());
+        return new History(Stream.concat(closed.stream(), open.values().stream())
+                .sorted(Comparator.comparingInt(Operation::call))
+                .toList());
     }
 }

@@ -16,10 +16,7 @@ final class Register extends SingleValue {
     @Override
     Optional<Value> found(Operation operation) {
         return switch (operation.function()) {
-            case "read" ->
-                    operation.finished()
-                            ? Optional.of(new Value(operation.result()))
-                            : Optional.empty();
+            case "read" -> operation.finished() ? Optional.of(new Value(operation.result())) : Optional.empty();
             case "cas" -> refused(operation) ? Optional.empty() : pair(operation, 0);
             default -> Optional.empty();
         };
@@ -52,9 +49,7 @@ final class Register extends SingleValue {
     /// A refused `cas` depends on all other values.
     @Override
     public List<List<Operation>> groups(List<Operation> operations) {
-        return operations.stream().anyMatch(Register::refused)
-                ? List.of(operations)
-                : super.groups(operations);
+        return operations.stream().anyMatch(Register::refused) ? List.of(operations) : super.groups(operations);
     }
 
     @Override
@@ -67,16 +62,11 @@ final class Register extends SingleValue {
                 }
                 yield Value.pair(operation.argument()).isPresent()
                         ? Optional.empty()
-                        : Optional.of(
-                                "cas needs two values, such as [1, 2], not "
-                                        + Value.text(operation.argument()));
+                        : Optional.of("cas needs two values, such as [1, 2], not " + Value.text(operation.argument()));
             }
             default ->
-                    Optional.of(
-                            "A register has %s, not %s"
-                                    .formatted(
-                                            cas ? "read, write and cas" : "read and write",
-                                            operation.function()));
+                Optional.of("A register has %s, not %s"
+                        .formatted(cas ? "read, write and cas" : "read and write", operation.function()));
         };
     }
 

@@ -26,19 +26,16 @@ final class ShortProof<S> {
     List<Operation> shrink(List<Operation> all, int stuckAt) {
         List<Operation> beginning = withoutEnd(all, stuckAt);
         return model.unknown()
-                .flatMap(unknown ->
-                        withoutBeginning(beginning, unknown)
-                                .map(rest -> withoutOthers(rest, unknown)))
+                .flatMap(unknown -> withoutBeginning(beginning, unknown).map(rest -> withoutOthers(rest, unknown)))
                 .orElseGet(() -> withoutOthers(beginning, model.start()));
     }
 
     private List<Operation> withoutOthers(List<Operation> all, S start) {
         List<Operation> part = leaveOut(model.groups(all), List.of(), start);
-        part =
-                leaveOut(
-                        part.stream().filter(model::onlyReads).map(List::of).toList(),
-                        part.stream().filter(each -> !model.onlyReads(each)).toList(),
-                        start);
+        part = leaveOut(
+                part.stream().filter(model::onlyReads).map(List::of).toList(),
+                part.stream().filter(each -> !model.onlyReads(each)).toList(),
+                start);
         return withoutBystanders(part, start);
     }
 
@@ -47,9 +44,9 @@ final class ShortProof<S> {
     private List<Operation> withoutBystanders(List<Operation> part, S start) {
         List<Operation> kept = part;
         for (Operation each : part) {
-            List<Operation> others = kept.stream().filter(other -> !other.equals(each)).toList();
-            if (others.stream().noneMatch(other -> model.mayExplain(each, other))
-                    && impossible(others, start)) {
+            List<Operation> others =
+                    kept.stream().filter(other -> !other.equals(each)).toList();
+            if (others.stream().noneMatch(other -> model.mayExplain(each, other)) && impossible(others, start)) {
                 kept = others;
             }
         }
@@ -62,13 +59,12 @@ final class ShortProof<S> {
 
     /// The shortest beginning that is impossible. Whatever was still running might end in any way.
     private List<Operation> withoutEnd(List<Operation> all, int stuckAt) {
-        int[] ends =
-                all.stream()
-                        .filter(Operation::finished)
-                        .mapToInt(Operation::end)
-                        .filter(end -> end >= stuckAt)
-                        .sorted()
-                        .toArray();
+        int[] ends = all.stream()
+                .filter(Operation::finished)
+                .mapToInt(Operation::end)
+                .filter(end -> end >= stuckAt)
+                .sorted()
+                .toArray();
         int first = firstTrue(ends.length, i -> impossible(until(all, ends[i]), model.start()));
         return first == ends.length ? all : until(all, ends[first]);
     }
@@ -136,6 +132,7 @@ final class ShortProof<S> {
     }
 
     private static List<Operation> joined(List<List<Operation>> groups, List<Operation> rest) {
-        return Stream.concat(groups.stream().flatMap(List::stream), rest.stream()).toList();
+        return Stream.concat(groups.stream().flatMap(List::stream), rest.stream())
+                .toList();
     }
 }

@@ -62,38 +62,34 @@ abstract class SingleValue implements Model<Value> {
             return Optional.empty();
         }
         Value value = found(last).get();
-        List<Operation> sources =
-                all.stream()
-                        .filter(each -> !each.equals(last) && each.call() < last.end())
-                        .filter(each -> left(each).filter(value::equals).isPresent())
-                        .toList();
+        List<Operation> sources = all.stream()
+                .filter(each -> !each.equals(last) && each.call() < last.end())
+                .filter(each -> left(each).filter(value::equals).isPresent())
+                .toList();
         String nobody = "nobody had " + putting(value, last);
         if (sources.isEmpty() && !value.equals(start())) {
-            return Optional.of(
-                    "Client %d %s, but %s.".formatted(last.process(), did(last), nobody));
+            return Optional.of("Client %d %s, but %s.".formatted(last.process(), did(last), nobody));
         }
         return latest(proof, sources, last, value)
                 .or(() -> latest(all, sources, last, value))
-                .map(other ->
-                        "Client %d %s after %s %s, and %s%s."
-                                .formatted(
-                                        last.process(),
-                                        did(last),
-                                        other.process() == last.process()
-                                                ? "it"
-                                                : "client " + other.process(),
-                                        had(other),
-                                        nobody,
-                                        sources.isEmpty() ? "" : " again"));
+                .map(other -> "Client %d %s after %s %s, and %s%s."
+                        .formatted(
+                                last.process(),
+                                did(last),
+                                other.process() == last.process() ? "it" : "client " + other.process(),
+                                had(other),
+                                nobody,
+                                sources.isEmpty() ? "" : " again"));
     }
 
     /// An operation that shows that the value was gone for good before the last operation started.
-    private Optional<Operation> latest(
-            List<Operation> among, List<Operation> sources, Operation last, Value value) {
+    private Optional<Operation> latest(List<Operation> among, List<Operation> sources, Operation last, Value value) {
         return among.stream()
                 .filter(each -> each.before(last))
-                .filter(each ->
-                        left(each).or(() -> found(each)).filter(v -> !v.equals(value)).isPresent())
+                .filter(each -> left(each)
+                        .or(() -> found(each))
+                        .filter(v -> !v.equals(value))
+                        .isPresent())
                 .filter(each -> sources.stream().allMatch(source -> source.before(each)))
                 .max(Comparator.comparingInt(Operation::end));
     }
@@ -103,9 +99,7 @@ abstract class SingleValue implements Model<Value> {
         if (did.startsWith("wrote ")) {
             return "had written " + did.substring("wrote ".length());
         }
-        return did.startsWith("didn't find ")
-                ? "hadn't found " + did.substring("didn't find ".length())
-                : "had " + did;
+        return did.startsWith("didn't find ") ? "hadn't found " + did.substring("didn't find ".length()) : "had " + did;
     }
 
     /// Such as `5`, or `x = 5` if there are several objects.

@@ -34,9 +34,7 @@ record Value(@Nullable Object content) {
 
     /// The two values of a compare-and-set.
     static Optional<List<?>> pair(@Nullable Object argument) {
-        return argument instanceof List<?> list && list.size() == 2
-                ? Optional.of(list)
-                : Optional.empty();
+        return argument instanceof List<?> list && list.size() == 2 ? Optional.of(list) : Optional.empty();
     }
 
     @Override

@@ -132,26 +132,24 @@ class LinearizabilityTest {
 
     @Test
     void showsOnlyWhatMatters() {
-        Result result =
-                check(
-                        "register",
-                        BUDGET,
-                        "1 write 7 =",
-                        "1 write 1 =",
-                        "3 write 9",
-                        "1 write 2 =",
-                        "2 read = 2",
-                        "4 write 5",
-                        "2 read = 1",
-                        "4 ok",
-                        "1 write 3 =");
+        Result result = check(
+                "register",
+                BUDGET,
+                "1 write 7 =",
+                "1 write 1 =",
+                "3 write 9",
+                "1 write 2 =",
+                "2 read = 2",
+                "4 write 5",
+                "2 read = 1",
+                "4 ok",
+                "1 write 3 =");
         assertThat(result)
                 .isInstanceOfSatisfying(
                         Result.Violation.class,
-                        violation ->
-                                assertThat(violation.proof())
-                                        .extracting(Operation::toString)
-                                        .isEqualTo(List.of("read → 2", "read → 1")));
+                        violation -> assertThat(violation.proof())
+                                .extracting(Operation::toString)
+                                .isEqualTo(List.of("read → 2", "read → 1")));
     }
 
     @Test
@@ -168,11 +166,9 @@ class LinearizabilityTest {
         assertThat(Linearizability.check(recorder.history(), new Register(false), BUDGET))
                 .isInstanceOfSatisfying(
                         Result.Violation.class,
-                        violation ->
-                                assertThat(violation.proof())
-                                        .extracting(Operation::toString)
-                                        .containsExactly(
-                                                "write 1000", "read → 1000", "read → 999"));
+                        violation -> assertThat(violation.proof())
+                                .extracting(Operation::toString)
+                                .containsExactly("write 1000", "read → 1000", "read → 999"));
     }
 
     @Test

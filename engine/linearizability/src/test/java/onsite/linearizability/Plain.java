@@ -17,17 +17,12 @@ enum Plain {
     REGISTER(
             "register",
             Plain::register,
-            random ->
-                    random.nextBoolean() ? new Call("read", null) : new Call("write", few(random))),
-    CAS_REGISTER(
-            "cas-register",
-            Plain::register,
-            random ->
-                    switch (random.nextInt(3)) {
-                        case 0 -> new Call("read", null);
-                        case 1 -> new Call("write", few(random));
-                        default -> new Call("cas", List.of(few(random), few(random)));
-                    }),
+            random -> random.nextBoolean() ? new Call("read", null) : new Call("write", few(random))),
+    CAS_REGISTER("cas-register", Plain::register, random -> switch (random.nextInt(3)) {
+        case 0 -> new Call("read", null);
+        case 1 -> new Call("write", few(random));
+        default -> new Call("cas", List.of(few(random), few(random)));
+    }),
     KEY_VALUE(
             "kv",
             () -> {
@@ -43,55 +38,47 @@ enum Plain {
                     return null;
                 };
             },
-            random ->
-                    switch (random.nextInt(4)) {
-                        case 0 -> new Call("put", "" + few(random));
-                        case 1 -> new Call("append", "" + few(random));
-                        default -> new Call("get", null);
-                    }),
+            random -> switch (random.nextInt(4)) {
+                case 0 -> new Call("put", "" + few(random));
+                case 1 -> new Call("append", "" + few(random));
+                default -> new Call("get", null);
+            }),
     QUEUE("queue", Plain::queue, random -> queueCall(random, few(random))),
-    QUEUE_OF_DIFFERENT_VALUES(
-            "queue", Plain::queue, random -> queueCall(random, random.nextLong(1_000_000_000))),
+    QUEUE_OF_DIFFERENT_VALUES("queue", Plain::queue, random -> queueCall(random, random.nextLong(1_000_000_000))),
     SET(
             "set",
             () -> {
                 var set = new TreeSet<Long>();
-                return call ->
-                        switch (call.function) {
-                            case "add" -> set.add((Long) call.argument);
-                            case "remove" -> set.remove((Long) call.argument);
-                            case "contains" -> set.contains((Long) call.argument);
-                            default -> List.copyOf(set);
-                        };
+                return call -> switch (call.function) {
+                    case "add" -> set.add((Long) call.argument);
+                    case "remove" -> set.remove((Long) call.argument);
+                    case "contains" -> set.contains((Long) call.argument);
+                    default -> List.copyOf(set);
+                };
             },
-            random ->
-                    random.nextInt(5) == 0
-                            ? new Call("read", null)
-                            : new Call(
-                                    List.of("add", "remove", "contains").get(random.nextInt(3)),
-                                    few(random))),
+            random -> random.nextInt(5) == 0
+                    ? new Call("read", null)
+                    : new Call(List.of("add", "remove", "contains").get(random.nextInt(3)), few(random))),
     COUNTER(
             "counter",
             () -> {
                 long[] number = {0};
-                return call ->
-                        switch (call.function) {
-                            case "increment" -> ++number[0];
-                            case "decrement" -> --number[0];
-                            case "add" -> {
-                                number[0] += (Long) Objects.requireNonNull(call.argument);
-                                yield null;
-                            }
-                            default -> number[0];
-                        };
+                return call -> switch (call.function) {
+                    case "increment" -> ++number[0];
+                    case "decrement" -> --number[0];
+                    case "add" -> {
+                        number[0] += (Long) Objects.requireNonNull(call.argument);
+                        yield null;
+                    }
+                    default -> number[0];
+                };
             },
-            random ->
-                    switch (random.nextInt(5)) {
-                        case 0 -> new Call("increment", null);
-                        case 1 -> new Call("decrement", null);
-                        case 2 -> new Call("add", few(random));
-                        default -> new Call("read", null);
-                    });
+            random -> switch (random.nextInt(5)) {
+                case 0 -> new Call("increment", null);
+                case 1 -> new Call("decrement", null);
+                case 2 -> new Call("add", few(random));
+                default -> new Call("read", null);
+            });
 
     record Call(String function, @Nullable Object argument) {}
 

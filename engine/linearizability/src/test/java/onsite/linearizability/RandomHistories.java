@@ -79,14 +79,12 @@ final class RandomHistories {
     /// The same history with another result for one operation; it may still be linearizable.
     static History changed(History history, Random random) {
         List<Operation> all = new ArrayList<>(history.operations());
-        List<Operation> telling =
-                all.stream()
-                        .filter(Operation::finished)
-                        .filter(each ->
-                                each.result() != null
-                                        || each.function().equals("read")
-                                        || each.function().equals("dequeue"))
-                        .toList();
+        List<Operation> telling = all.stream()
+                .filter(Operation::finished)
+                .filter(each -> each.result() != null
+                        || each.function().equals("read")
+                        || each.function().equals("dequeue"))
+                .toList();
         if (!telling.isEmpty()) {
             Operation old = telling.get(random.nextInt(telling.size()));
             all.set(

@@ -31,11 +31,11 @@ class RecordedHistoriesTest {
     }
 
     private interface Call {
-        @Nullable Object run() throws Exception;
+        @Nullable
+        Object run() throws Exception;
     }
 
-    private void record(int thread, String function, @Nullable Object argument, Call call)
-            throws Exception {
+    private void record(int thread, String function, @Nullable Object argument, Call call) throws Exception {
         recorder.invoke(thread, function, argument);
         recorder.ok(thread, call.run());
     }
@@ -46,117 +46,79 @@ class RecordedHistoriesTest {
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
                 int thread = i;
-                running.add(
-                        threads.submit(() -> {
-                            start.await();
-                            for (int turn = 0; turn < calls; turn++) {
-                                work.run(thread, turn);
-                            }
-                            return null;
-                        }));
+                running.add(threads.submit(() -> {
+                    start.await();
+                    for (int turn = 0; turn < calls; turn++) {
+                        work.run(thread, turn);
+                    }
+                    return null;
+                }));
             }
             for (Future<?> each : running) {
                 each.get();
             }
         }
         return Linearizability.check(
-                recorder.history(),
-                Objects.requireNonNull(Model.byName().get(model)),
-                Budget.states(1_000_000));
+                recorder.history(), Objects.requireNonNull(Model.byName().get(model)), Budget.states(1_000_000));
     }
 
     @Test
     void aConcurrentLinkedQueueIsLinearizable() throws Exception {
         var queue = new ConcurrentLinkedQueue<Integer>();
-        Result result =
-                check(
-                        "queue",
-                        CALLS,
-                        (thread, turn) -> {
-                            int value = turn * THREADS + thread;
-                            if (turn % 2 == 0) {
-                                record(thread, "offer", value, () -> queue.offer(value));
-                            } else {
-                                record(thread, "poll", null, queue::poll);
-                            }
-                        });
+        Result result = check("queue", CALLS, (thread, turn) -> {
+            int value = turn * THREADS + thread;
+            if (turn % 2 == 0) {
+                record(thread, "offer", value, () -> queue.offer(value));
+            } else {
+                record(thread, "poll", null, queue::poll);
+            }
+        });
         assertThat(result).isEqualTo(new Result.Linearizable());
     }
 
     @Test
     void anAtomicReferenceIsLinearizable() throws Exception {
         var reference = new AtomicReference<@Nullable String>();
-        Result result =
-                check(
-                        "cas-register",
-                        CALLS,
-                        (thread, turn) -> {
-                            String value = VALUES.get(turn % 4);
-                            String next = VALUES.get((turn + 1) % 4);
-                            switch ((turn + thread) % 3) {
-                                case 0 -> record(thread, "read", null, reference::get);
-                                case 1 ->
-                                        record(
-                                                thread,
-                                                "cas",
-                                                List.of(value, next),
-                                                () -> reference.compareAndSet(value, next));
-                                default ->
-                                        record(
-                                                thread,
-                                                "write",
-                                                value,
-                                                () -> {
-                                                    reference.set(value);
-                                                    return null;
-                                                });
-                            }
-                        });
+        Result result = check("cas-register", CALLS, (thread, turn) -> {
+            String value = VALUES.get(turn % 4);
+            String next = VALUES.get((turn + 1) % 4);
+            switch ((turn + thread) % 3) {
+                case 0 -> record(thread, "read", null, reference::get);
+                case 1 -> record(thread, "cas", List.of(value, next), () -> reference.compareAndSet(value, next));
+                default ->
+                    record(thread, "write", value, () -> {
+                        reference.set(value);
+                        return null;
+                    });
+            }
+        });
         assertThat(result).isEqualTo(new Result.Linearizable());
     }
 
     @Test
     void aConcurrentSetIsLinearizable() throws Exception {
         Set<Integer> set = ConcurrentHashMap.newKeySet();
-        Result result =
-                check(
-                        "set",
-                        CALLS,
-                        (thread, turn) -> {
-                            int element = turn % 5;
-                            switch ((turn + thread) % 3) {
-                                case 0 -> record(thread, "add", element, () -> set.add(element));
-                                case 1 ->
-                                        record(
-                                                thread,
-                                                "remove",
-                                                element,
-                                                () -> set.remove(element));
-                                default ->
-                                        record(
-                                                thread,
-                                                "contains",
-                                                element,
-                                                () -> set.contains(element));
-                            }
-                        });
+        Result result = check("set", CALLS, (thread, turn) -> {
+            int element = turn % 5;
+            switch ((turn + thread) % 3) {
+                case 0 -> record(thread, "add", element, () -> set.add(element));
+                case 1 -> record(thread, "remove", element, () -> set.remove(element));
+                default -> record(thread, "contains", element, () -> set.contains(element));
+            }
+        });
         assertThat(result).isEqualTo(new Result.Linearizable());
     }
 
     @Test
     void anAtomicLongIsLinearizable() throws Exception {
         var counter = new AtomicLong();
-        Result result =
-                check(
-                        "counter",
-                        CALLS,
-                        (thread, turn) -> {
-                            if (turn % 2 == 0) {
-                                record(thread, "increment", null, counter::incrementAndGet);
-                            } else {
-                                record(thread, "read", null, counter::get);
-                            }
-                        });
+        Result result = check("counter", CALLS, (thread, turn) -> {
+            if (turn % 2 == 0) {
+                record(thread, "increment", null, counter::incrementAndGet);
+            } else {
+                record(thread, "read", null, counter::get);
+            }
+        });
         assertThat(result).isEqualTo(new Result.Linearizable());
     }
 
@@ -165,22 +127,16 @@ class RecordedHistoriesTest {
     void aCounterWithoutALockLosesIncrements() throws Exception {
         var number = new AtomicInteger();
         var allHaveRead = new CyclicBarrier(THREADS);
-        Result result =
-                check(
-                        "counter",
-                        3,
-                        (thread, _) ->
-                                record(
-                                        thread,
-                                        "increment",
-                                        null,
-                                        () -> {
-                                            int read = number.get();
-                                            allHaveRead.await();
-                                            number.set(read + 1);
-                                            allHaveRead.await();
-                                            return read + 1;
-                                        }));
+        Result result = check(
+                "counter",
+                3,
+                (thread, _) -> record(thread, "increment", null, () -> {
+                    int read = number.get();
+                    allHaveRead.await();
+                    number.set(read + 1);
+                    allHaveRead.await();
+                    return read + 1;
+                }));
         assertThat(result).isInstanceOf(Result.Violation.class);
     }
 }

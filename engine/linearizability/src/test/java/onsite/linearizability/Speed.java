@@ -15,10 +15,9 @@ final class Speed {
     private Speed() {}
 
     public static void main(String[] args) {
-        List<Plain> chosen =
-                args.length == 0
-                        ? List.of(Plain.values())
-                        : Stream.of(args).map(Plain::valueOf).toList();
+        List<Plain> chosen = args.length == 0
+                ? List.of(Plain.values())
+                : Stream.of(args).map(Plain::valueOf).toList();
         for (Plain plain : chosen) {
             for (int operations : new int[] {1_000, 1_000, 10_000}) {
                 History history = RandomHistories.of(plain, new Random(1), CLIENTS, operations, 0);
@@ -30,11 +29,8 @@ final class Speed {
 
     private static void print(Plain plain, History history) {
         long start = nanos();
-        Result result =
-                Linearizability.check(
-                        history,
-                        plain.model,
-                        new Budget(1_000_000, () -> nanos() - start > LIMIT.toNanos()));
+        Result result = Linearizability.check(
+                history, plain.model, new Budget(1_000_000, () -> nanos() - start > LIMIT.toNanos()));
         System.out.printf(
                 "%-26s %6d operations %8.1f ms  %s%n",
                 plain,

@@ -6,7 +6,8 @@ import onsite.listening.models.Models;
 
 /// The real models, which `./check install` fetches once.
 public final class TestModels {
-    public static final Path FOLDER = Path.of("../../target/models").toAbsolutePath().normalize();
+    public static final Path FOLDER =
+            Path.of("../../target/models").toAbsolutePath().normalize();
 
     private static final Models MODELS = new Models(FOLDER);
 
@@ -16,8 +17,7 @@ public final class TestModels {
     public static Models models() {
         for (Model model : Model.values()) {
             if (MODELS.find(model).isEmpty()) {
-                throw new AssertionError(
-                        "Run ./check install, which fetches the models into " + FOLDER);
+                throw new AssertionError("Run ./check install, which fetches the models into " + FOLDER);
             }
         }
         return MODELS;

@@ -51,18 +51,18 @@ public record DesignProof(StageCheck check, Workplace place, CheckDepth depth) {
                 .formatted(
                         design.stages().size(),
                         design.stages().getLast().scenarios().size(),
-                        design.stages().stream().mapToInt(stage -> stage.wrong().size()).sum());
+                        design.stages().stream()
+                                .mapToInt(stage -> stage.wrong().size())
+                                .sum());
     }
 
-    private StageResult run(DesignStage stage, Map<String, String> files)
-            throws IOException, InterruptedException {
+    private StageResult run(DesignStage stage, Map<String, String> files) throws IOException, InterruptedException {
         return stage.translation().isPresent() || depth == CheckDepth.SOLUTIONS
                 ? check.verdict(place, stage, files)
                 : check.check(place, stage, files, _ -> {}, Progress.NONE);
     }
 
-    private void starting(
-            DesignStage stage, Map<String, String> starter, String where, List<String> complaints)
+    private void starting(DesignStage stage, Map<String, String> starter, String where, List<String> complaints)
             throws IOException, InterruptedException {
         StageResult result = run(stage, starter);
         if (result.isPassed()) {
@@ -72,8 +72,7 @@ public record DesignProof(StageCheck check, Workplace place, CheckDepth depth) {
         }
     }
 
-    private void passing(
-            DesignStage stage, Map<String, String> files, String what, List<String> complaints)
+    private void passing(DesignStage stage, Map<String, String> files, String what, List<String> complaints)
             throws IOException, InterruptedException {
         StageResult result = run(stage, files);
         if (!result.isPassed()) {
@@ -83,12 +82,8 @@ public record DesignProof(StageCheck check, Workplace place, CheckDepth depth) {
 
     private static String why(StageResult result) {
         return result.failure()
-                .map(failure ->
-                        "[%s] %s Expected: %s."
-                                .formatted(
-                                        failure.scenario().setup(),
-                                        failure.sentence(),
-                                        failure.expected()))
+                .map(failure -> "[%s] %s Expected: %s."
+                        .formatted(failure.scenario().setup(), failure.sentence(), failure.expected()))
                 .orElseGet(() -> result.messages().getFirst().message());
     }
 
@@ -102,12 +97,11 @@ public record DesignProof(StageCheck check, Workplace place, CheckDepth depth) {
         } else {
             Failure failure = result.failure().get();
             if (failure.scenario().stage() != stage.number()) {
-                complaints.add(
-                        what
-                                + " already fails in a scenario of stage "
-                                + failure.scenario().stage()
-                                + ". "
-                                + why(result));
+                complaints.add(what
+                        + " already fails in a scenario of stage "
+                        + failure.scenario().stage()
+                        + ". "
+                        + why(result));
             }
         }
     }

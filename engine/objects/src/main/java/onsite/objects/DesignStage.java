@@ -52,17 +52,7 @@ public record DesignStage(
             String play,
             List<Scenario> scenarios,
             List<Wrong> wrong) {
-        this(
-                number,
-                title,
-                statement,
-                given,
-                reference,
-                tangled,
-                play,
-                scenarios,
-                wrong,
-                Optional.empty());
+        this(number, title, statement, given, reference, tangled, play, scenarios, wrong, Optional.empty());
     }
 
     public Language language() {
@@ -76,7 +66,8 @@ public record DesignStage(
 
     /// The names that a candidate's files can't have.
     public List<String> reserved() {
-        return Stream.concat(given.keySet().stream(), Programs.ours(language()).stream()).toList();
+        return Stream.concat(given.keySet().stream(), Programs.ours(language()).stream())
+                .toList();
     }
 
     /// Whether Onsite reviews the design of submissions. Its rules only understand Java.
@@ -87,8 +78,7 @@ public record DesignStage(
     /// What a stage in Python or Go has in addition.
     ///
     /// @param starter the files for somebody who has no code in this language yet
-    public record Translation(
-            Language language, SortedMap<String, String> starter, DesignStage original) {
+    public record Translation(Language language, SortedMap<String, String> starter, DesignStage original) {
         public Translation {
             starter = copy(starter);
         }

@@ -16,15 +16,12 @@ import java.util.stream.Stream;
 /// @param facts the other sentences, such as `Gum costs 20 cents`: nobody can follow a scenario
 ///   without them
 public record Legend(Map<String, String> words, String things, String facts) {
-    private static final Pattern FORM =
-            Pattern.compile("(?m)^(\\w+(?:, \\w+)*,? and \\w+) are (.+?) (\\w+)\\.");
-    private static final Pattern PLAIN =
-            Pattern.compile("Each scenario starts with the (\\w+) (?:in|on) ");
+    private static final Pattern FORM = Pattern.compile("(?m)^(\\w+(?:, \\w+)*,? and \\w+) are (.+?) (\\w+)\\.");
+    private static final Pattern PLAIN = Pattern.compile("Each scenario starts with the (\\w+) (?:in|on) ");
 
     /// What the reader of a single scenario doesn't need.
     private static final Pattern ABOUT_ALL =
-            Pattern.compile(
-                    "(?:Each (?:stage|scenario)|\\w+(?:, \\w+)*,? and \\w+ are|The first one) .*");
+            Pattern.compile("(?:Each (?:stage|scenario)|\\w+(?:, \\w+)*,? and \\w+ are|The first one) .*");
 
     private static final String SEPARATOR = ", and |, | and ";
 
@@ -49,9 +46,11 @@ public record Legend(Map<String, String> words, String things, String facts) {
     }
 
     private static String facts(String scenarios) {
-        String intro = scenarios.split("(?m)^## ", 2)[0].replaceFirst("# .*", "").strip();
+        String intro =
+                scenarios.split("(?m)^## ", 2)[0].replaceFirst("# .*", "").strip();
         return Stream.of(intro.split("(?<=\\.)\\s+"))
-                .filter(sentence -> !sentence.isBlank() && !ABOUT_ALL.matcher(sentence).matches())
+                .filter(sentence ->
+                        !sentence.isBlank() && !ABOUT_ALL.matcher(sentence).matches())
                 .collect(Collectors.joining(" "));
     }
 

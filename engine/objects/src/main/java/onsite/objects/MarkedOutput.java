@@ -10,8 +10,7 @@ import onsite.exercise.Language;
 /// them whatever the candidate printed.
 final class MarkedOutput {
     private static final Pattern OURS = Pattern.compile("\\x1e([>=!?#][^\\x1e\\n]*)\\n");
-    private static final Pattern REJECTED =
-            Pattern.compile("\\x1e#([^:\\n]+):(\\d{1,9}):(\\d{1,9}) ([^\\n]*)\\n");
+    private static final Pattern REJECTED = Pattern.compile("\\x1e#([^:\\n]+):(\\d{1,9}):(\\d{1,9}) ([^\\n]*)\\n");
     private static final Pattern FATAL = Pattern.compile("(?m)^(?:fatal error|panic): (.+)");
     private static final Pattern FRAME = Pattern.compile("(?m)^\\t(?:\\S*/)?src/([\\w.-]+):(\\d+)");
 
@@ -37,13 +36,12 @@ final class MarkedOutput {
         return REJECTED.matcher(output)
                 .results()
                 .limit(1)
-                .map(found ->
-                        new CompilerMessage(
-                                found.group(1),
-                                Integer.parseInt(found.group(2)),
-                                Integer.parseInt(found.group(3)),
-                                true,
-                                found.group(4)))
+                .map(found -> new CompilerMessage(
+                        found.group(1),
+                        Integer.parseInt(found.group(2)),
+                        Integer.parseInt(found.group(3)),
+                        true,
+                        found.group(4)))
                 .toList();
     }
 
@@ -54,13 +52,12 @@ final class MarkedOutput {
         if (!fatal.find()) {
             return "";
         }
-        String place =
-                FRAME.matcher(errors)
-                        .results()
-                        .filter(frame -> !Programs.ours(Language.GO).contains(frame.group(1)))
-                        .map(frame -> frame.group(1) + ":" + frame.group(2))
-                        .findFirst()
-                        .orElse("");
+        String place = FRAME.matcher(errors)
+                .results()
+                .filter(frame -> !Programs.ours(Language.GO).contains(frame.group(1)))
+                .map(frame -> frame.group(1) + ":" + frame.group(2))
+                .findFirst()
+                .orElse("");
         return "!" + place + " panic " + fatal.group(1) + "\n";
     }
 }

@@ -72,17 +72,16 @@ public record ObjectDesign(
     /// The same design with the code and the texts of a language. Empty if it doesn't have them.
     public Optional<ObjectDesign> in(Language language) {
         return Optional.ofNullable(editions.get(language))
-                .map(it ->
-                        new ObjectDesign(
-                                slug,
-                                name,
-                                aliases,
-                                difficulty,
-                                refactoring,
-                                minutes,
-                                it.stages(),
-                                legend,
-                                it.talk(),
-                                editions));
+                .map(it -> new ObjectDesign(
+                        slug,
+                        name,
+                        aliases,
+                        difficulty,
+                        refactoring,
+                        minutes,
+                        it.stages(),
+                        legend,
+                        it.talk(),
+                        editions));
     }
 }

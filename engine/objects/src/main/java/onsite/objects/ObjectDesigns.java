@@ -32,11 +32,7 @@ public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnost
     }
 
     private record About(
-            String name,
-            List<String> aliases,
-            Difficulty difficulty,
-            Optional<String> refactoring,
-            int minutes) {}
+            String name, List<String> aliases, Difficulty difficulty, Optional<String> refactoring, int minutes) {}
 
     /// Reads every folder below `objects/`. An author's mistake becomes a diagnostic.
     public static ObjectDesigns read(Path contentRoot) {
@@ -49,8 +45,7 @@ public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnost
                 for (String name : objects.names()) {
                     Path shown = Path.of(OBJECTS, name);
                     if (!Slug.isSlug(name) || !objects.isFolder(name)) {
-                        diagnostics.add(
-                                shown, 0, "a design is a folder with a name like parking-lot");
+                        diagnostics.add(shown, 0, "a design is a folder with a name like parking-lot");
                         continue;
                     }
                     new Reader(objects.folder(name), shown, diagnostics)
@@ -79,16 +74,14 @@ public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnost
         Optional<ObjectDesign> read(Slug slug) {
             int before = diagnostics.all().size();
             try {
-                Optional<About> about =
-                        new Binder(diagnostics.in(shown.resolve("design.yaml")))
-                                .usual("aliases", List.of())
-                                .range("minutes", 10, 90)
-                                .read(folder.read("design.yaml"), About.class);
+                Optional<About> about = new Binder(diagnostics.in(shown.resolve("design.yaml")))
+                        .usual("aliases", List.of())
+                        .range("minutes", 10, 90)
+                        .read(folder.read("design.yaml"), About.class);
                 List<DesignStage> stages = stages();
                 if (about.flatMap(About::refactoring).isPresent()
                         && stages.stream().anyMatch(stage -> stage.tangled().isEmpty())) {
-                    diagnostics.add(
-                            shown, 0, "a refactoring starts with the code in tangled/stage-1");
+                    diagnostics.add(shown, 0, "a refactoring starts with the code in tangled/stage-1");
                 }
                 Legend legend = Legend.read(folder.read("scenarios.md"));
                 String talk = folder.read("interview.md");
@@ -104,18 +97,17 @@ public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnost
                 }
                 return diagnostics.all().size() > before
                         ? Optional.empty()
-                        : about.map(it ->
-                                new ObjectDesign(
-                                        slug,
-                                        it.name(),
-                                        it.aliases(),
-                                        it.difficulty(),
-                                        it.refactoring(),
-                                        it.minutes(),
-                                        stages,
-                                        legend,
-                                        talk,
-                                        editions));
+                        : about.map(it -> new ObjectDesign(
+                                slug,
+                                it.name(),
+                                it.aliases(),
+                                it.difficulty(),
+                                it.refactoring(),
+                                it.minutes(),
+                                stages,
+                                legend,
+                                talk,
+                                editions));
             } catch (UnreadableException e) {
                 diagnostics.add(shown, e);
                 return Optional.empty();
@@ -142,19 +134,16 @@ public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnost
                     play = files.read("Play.java");
                 }
                 String statement = files.read("statement.md");
-                stages.add(
-                        new DesignStage(
-                                number,
-                                title(
-                                        statement,
-                                        shown.resolve("stage-" + number + "/statement.md")),
-                                statement.substring(statement.indexOf('\n') + 1).strip(),
-                                given,
-                                reference,
-                                tangled,
-                                play,
-                                scenarios.stream().filter(it -> it.stage() <= stage).toList(),
-                                wrong(files, reference)));
+                stages.add(new DesignStage(
+                        number,
+                        title(statement, shown.resolve("stage-" + number + "/statement.md")),
+                        statement.substring(statement.indexOf('\n') + 1).strip(),
+                        given,
+                        reference,
+                        tangled,
+                        play,
+                        scenarios.stream().filter(it -> it.stage() <= stage).toList(),
+                        wrong(files, reference)));
             }
             if (stages.isEmpty()) {
                 diagnostics.add(shown, 0, "there is no stage: write stage-1/statement.md");
@@ -166,13 +155,12 @@ public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnost
         private Edition translated(Edition java, Language language) throws UnreadableException {
             Folder root = folder.folder(language.id());
             Path where = shown.resolve(language.id());
-            Wording wording =
-                    Wording.read(
-                            root.read("wording.md"),
-                            java.stages().stream()
-                                    .map(DesignStage::statement)
-                                    .collect(Collectors.joining("\n", "", "\n" + java.talk())),
-                            diagnostics.in(where.resolve("wording.md")));
+            Wording wording = Wording.read(
+                    root.read("wording.md"),
+                    java.stages().stream()
+                            .map(DesignStage::statement)
+                            .collect(Collectors.joining("\n", "", "\n" + java.talk())),
+                    diagnostics.in(where.resolve("wording.md")));
             var stages = new ArrayList<DesignStage>();
             var given = new TreeMap<String, String>();
             var starter = new TreeMap<String, String>();
@@ -195,19 +183,17 @@ public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnost
                     diagnostics.add(where, 0, "write stage-1/starter and tangled/stage-1");
                     break;
                 }
-                stages.add(
-                        new DesignStage(
-                                original.number(),
-                                original.title(),
-                                wording.of(original.statement()),
-                                given,
-                                reference,
-                                tangled,
-                                play,
-                                original.scenarios(),
-                                wrong(files, reference),
-                                Optional.of(
-                                        new DesignStage.Translation(language, starter, original))));
+                stages.add(new DesignStage(
+                        original.number(),
+                        original.title(),
+                        wording.of(original.statement()),
+                        given,
+                        reference,
+                        tangled,
+                        play,
+                        original.scenarios(),
+                        wrong(files, reference),
+                        Optional.of(new DesignStage.Translation(language, starter, original))));
             }
             return new Edition(stages, wording.of(java.talk()));
         }
@@ -218,15 +204,14 @@ public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnost
                 diagnostics.add(
                         file,
                         1,
-                        "the first line is what the interviewer says, such as # “Now charge by the"
-                                + " hour.”");
+                        "the first line is what the interviewer says, such as # “Now charge by the" + " hour.”");
                 return "";
             }
             return first.substring(2).strip();
         }
 
-        private static List<DesignStage.Wrong> wrong(
-                Folder files, SortedMap<String, String> reference) throws UnreadableException {
+        private static List<DesignStage.Wrong> wrong(Folder files, SortedMap<String, String> reference)
+                throws UnreadableException {
             var wrong = new ArrayList<DesignStage.Wrong>();
             if (files.has("wrong")) {
                 Folder all = files.folder("wrong");
@@ -234,9 +219,7 @@ public record ObjectDesigns(SortedMap<Slug, ObjectDesign> designs, List<Diagnost
                     var changed = new TreeMap<>(reference);
                     overlay(all, name, changed);
                     String about = changed.remove("about.md");
-                    wrong.add(
-                            new DesignStage.Wrong(
-                                    new Slug(name), about == null ? "" : about.strip(), changed));
+                    wrong.add(new DesignStage.Wrong(new Slug(name), about == null ? "" : about.strip(), changed));
                 }
             }
             return wrong;

@@ -10,8 +10,7 @@ import java.util.Optional;
 /// @param ended why there are no more steps, if it ended too early
 /// @param possible whether every step made sense
 /// @param printed by the candidate's code
-record Played(
-        String setup, List<String> said, Optional<String> ended, boolean possible, String printed) {
+record Played(String setup, List<String> said, Optional<String> ended, boolean possible, String printed) {
     static final Played NOTHING = new Played("", List.of(), Optional.empty(), true, "");
     private static final int PRINTED_MAX = 2_000;
 

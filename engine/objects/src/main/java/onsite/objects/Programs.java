@@ -19,14 +19,12 @@ import onsite.workshop.language.StandardProgram;
 
 /// Makes one program of a candidate's files, the given ones, and those that play scenarios.
 final class Programs {
-    private static final Map<Language, String> ACTS =
-            Map.of(
-                    Language.JAVA, read(acts(Language.JAVA)),
-                    Language.PYTHON, read(acts(Language.PYTHON)),
-                    Language.GO, read(acts(Language.GO)));
+    private static final Map<Language, String> ACTS = Map.of(
+            Language.JAVA, read(acts(Language.JAVA)),
+            Language.PYTHON, read(acts(Language.PYTHON)),
+            Language.GO, read(acts(Language.GO)));
 
-    private static final Pattern JAVA_PACKAGE =
-            Pattern.compile("(?m)^[ \\t]*package [\\w.]+[ \\t]*;");
+    private static final Pattern JAVA_PACKAGE = Pattern.compile("(?m)^[ \\t]*package [\\w.]+[ \\t]*;");
     private static final Pattern GO_PACKAGE = Pattern.compile("(?m)^package \\w+");
     private static final Pattern GO_MAIN = Pattern.compile("(?m)^func main\\(");
 
@@ -45,8 +43,7 @@ final class Programs {
         return List.of(play(language), acts(language));
     }
 
-    static Compilation<StandardProgram> build(
-            Workplace place, DesignStage stage, Map<String, String> files)
+    static Compilation<StandardProgram> build(Workplace place, DesignStage stage, Map<String, String> files)
             throws IOException, InterruptedException {
         Language language = stage.language();
         SortedMap<String, String> all = new TreeMap<>(files);
@@ -56,9 +53,7 @@ final class Programs {
         all.put(play(language), stage.play());
         all.put(acts(language), Objects.requireNonNull(ACTS.get(language)));
         String entry = language == Language.JAVA ? "onsite.play.Acts" : acts(language);
-        return place.languages()
-                .of(language)
-                .build(all, Optional.of(entry), ScenarioRun.MEMORY_BYTES);
+        return place.languages().of(language).build(all, Optional.of(entry), ScenarioRun.MEMORY_BYTES);
     }
 
     /// Pasted code often names a package, from which it wouldn't see the given files. In Go, it may
@@ -68,8 +63,8 @@ final class Programs {
             case JAVA -> JAVA_PACKAGE.matcher(text).replaceFirst("");
             case PYTHON -> text;
             case GO ->
-                    GO_MAIN.matcher(GO_PACKAGE.matcher(text).replaceFirst("package main"))
-                            .replaceAll("func    _(");
+                GO_MAIN.matcher(GO_PACKAGE.matcher(text).replaceFirst("package main"))
+                        .replaceAll("func    _(");
         };
     }
 
@@ -83,14 +78,12 @@ final class Programs {
                         0,
                         0,
                         message.error(),
-                        "Your %s don't fit the interface: %s"
-                                .formatted(go ? "types" : "classes", message.message()))
+                        "Your %s don't fit the interface: %s".formatted(go ? "types" : "classes", message.message()))
                 : message;
     }
 
     private static String read(String name) {
-        try (InputStream in =
-                Objects.requireNonNull(Programs.class.getResourceAsStream("play/" + name), name)) {
+        try (InputStream in = Objects.requireNonNull(Programs.class.getResourceAsStream("play/" + name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -14,11 +14,7 @@ public record Remark(String file, int line, String principle, String advice) {
 
     static CompilerMessage warning(Finding finding) {
         return new CompilerMessage(
-                finding.file(),
-                finding.line(),
-                0,
-                false,
-                finding.principle().label() + "\n" + finding.advice());
+                finding.file(), finding.line(), 0, false, finding.principle().label() + "\n" + finding.advice());
     }
 
     /// Code that doesn't compile has none.

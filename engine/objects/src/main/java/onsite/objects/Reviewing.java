@@ -26,8 +26,7 @@ record Reviewing(FutureTask<List<Finding>> review) {
             none.run();
             return new Reviewing(none);
         }
-        var review =
-                new FutureTask<>(() -> DesignReview.of(files, stage.given(), stage.reference()));
+        var review = new FutureTask<>(() -> DesignReview.of(files, stage.given(), stage.reference()));
         Thread.ofVirtual().name("design-review").start(review);
         return new Reviewing(review);
     }

@@ -29,8 +29,7 @@ record ScenarioRun(List<Played> played, RunLog.Ending ending, List<CompilerMessa
     private static final Allowance ALLOWANCE =
             new Allowance(Duration.ofSeconds(5), Duration.ofSeconds(60), MEMORY_BYTES, 8 << 20, 32);
 
-    static ScenarioRun of(
-            Workplace place, Language language, StandardProgram program, List<Scenario> scenarios)
+    static ScenarioRun of(Workplace place, Language language, StandardProgram program, List<Scenario> scenarios)
             throws IOException, InterruptedException {
         var input = new StringBuilder();
         for (Scenario scenario : scenarios) {
@@ -52,20 +51,17 @@ record ScenarioRun(List<Played> played, RunLog.Ending ending, List<CompilerMessa
     static ScenarioRun of(Workplace place, Language language, StandardProgram program, String input)
             throws IOException, InterruptedException {
         var launch = new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
-        StandardRun run =
-                place.runner()
-                        .run(launch, out -> out.write(input.getBytes(StandardCharsets.UTF_8)));
+        StandardRun run = place.runner().run(launch, out -> out.write(input.getBytes(StandardCharsets.UTF_8)));
         String output = run.output().text();
-        String lines =
-                switch (language) {
-                    case JAVA -> output;
-                    case PYTHON -> MarkedOutput.unmarked(output);
-                    case GO ->
-                            MarkedOutput.unmarked(output)
-                                    + (run.ending() == RunLog.Ending.DIED
-                                            ? MarkedOutput.fatal(run.errors().text())
-                                            : "");
-                };
+        String lines = switch (language) {
+            case JAVA -> output;
+            case PYTHON -> MarkedOutput.unmarked(output);
+            case GO ->
+                MarkedOutput.unmarked(output)
+                        + (run.ending() == RunLog.Ending.DIED
+                                ? MarkedOutput.fatal(run.errors().text())
+                                : "");
+        };
         return new ScenarioRun(
                 Played.read(lines),
                 run.ending(),
@@ -82,26 +78,17 @@ record ScenarioRun(List<Played> played, RunLog.Ending ending, List<CompilerMessa
         return failures;
     }
 
-    private static Optional<Failure> failure(
-            Scenario scenario, Played played, RunLog.Ending ending) {
+    private static Optional<Failure> failure(Scenario scenario, Played played, RunLog.Ending ending) {
         List<String> steps = scenario.steps();
         for (int i = 0; i < steps.size(); i++) {
             boolean finished = i < played.said().size();
-            String actual =
-                    finished ? played.said().get(i) : played.ended().orElse(stopped(ending));
+            String actual = finished ? played.said().get(i) : played.ended().orElse(stopped(ending));
             if (!actual.equals(steps.get(i))) {
-                Verdict verdict =
-                        finished || !played.possible()
-                                ? Verdict.WRONG_ANSWER
-                                : played.ended().isPresent()
-                                        ? Verdict.RUN_TIME_ERROR
-                                        : verdict(ending);
+                Verdict verdict = finished || !played.possible()
+                        ? Verdict.WRONG_ANSWER
+                        : played.ended().isPresent() ? Verdict.RUN_TIME_ERROR : verdict(ending);
                 return Optional.of(
-                        new Failure(
-                                scenario.withSteps(steps.subList(0, i + 1)),
-                                verdict,
-                                actual,
-                                played.printed()));
+                        new Failure(scenario.withSteps(steps.subList(0, i + 1)), verdict, actual, played.printed()));
             }
         }
         return Optional.empty();

@@ -14,8 +14,7 @@ import onsite.catalog.yaml.Mistakes;
 ///     - **One minute costs an hour.** [R] 10:00 Car A parks. 10:01 Car A pays 400.
 final class ScenarioText {
     private static final Pattern STAGE = Pattern.compile("## Stage (\\d+)");
-    private static final Pattern SCENARIO =
-            Pattern.compile("- \\*\\*(.+?)\\.?\\*\\* \\[(.*?)] (.+)");
+    private static final Pattern SCENARIO = Pattern.compile("- \\*\\*(.+?)\\.?\\*\\* \\[(.*?)] (.+)");
     private static final Pattern END = Pattern.compile("\\.(?: |$)");
 
     private ScenarioText() {}
@@ -31,23 +30,18 @@ final class ScenarioText {
             if (heading.matches()) {
                 stage = Integer.parseInt(heading.group(1));
             } else if (scenario.matches() && stage > 0) {
-                scenarios.add(
-                        new Scenario(
-                                scenario.group(1),
-                                stage,
-                                scenario.group(2),
-                                steps(scenario.group(3))));
+                scenarios.add(new Scenario(scenario.group(1), stage, scenario.group(2), steps(scenario.group(3))));
             } else if (line.startsWith("-")) {
-                mistakes.at(
-                        i + 1,
-                        "a scenario is written like - **One car.** [R] Car A parks. Car B is"
-                                + " refused.");
+                mistakes.at(i + 1, "a scenario is written like - **One car.** [R] Car A parks. Car B is" + " refused.");
             }
         }
         return scenarios;
     }
 
     private static List<String> steps(String text) {
-        return Stream.of(END.split(text)).map(String::strip).filter(it -> !it.isEmpty()).toList();
+        return Stream.of(END.split(text))
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .toList();
     }
 }

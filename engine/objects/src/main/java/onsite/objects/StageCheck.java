@@ -22,9 +22,9 @@ public final class StageCheck {
     /// A seed, how many random scenarios, and the most steps in each.
     private static final String RANDOM = "~1 400 12";
 
-    private static final Comparator<Failure> SHORTEST =
-            Comparator.comparingInt((Failure it) -> it.scenario().steps().size())
-                    .thenComparingInt(it -> it.scenario().setup().length());
+    private static final Comparator<Failure> SHORTEST = Comparator.comparingInt(
+                    (Failure it) -> it.scenario().steps().size())
+            .thenComparingInt(it -> it.scenario().setup().length());
 
     private final Map<DesignStage, List<Scenario>> random = new ConcurrentHashMap<>();
 
@@ -38,11 +38,7 @@ public final class StageCheck {
     /// @param known the result may still get a shorter scenario
     /// @throws IOException if our own machinery failed
     public StageResult check(
-            Workplace place,
-            DesignStage stage,
-            Map<String, String> files,
-            Known known,
-            Progress progress)
+            Workplace place, DesignStage stage, Map<String, String> files, Known known, Progress progress)
             throws IOException, InterruptedException {
         return check(place, stage, files, Optional.of(known), progress);
     }
@@ -54,11 +50,7 @@ public final class StageCheck {
     }
 
     private StageResult check(
-            Workplace place,
-            DesignStage stage,
-            Map<String, String> files,
-            Optional<Known> known,
-            Progress progress)
+            Workplace place, DesignStage stage, Map<String, String> files, Optional<Known> known, Progress progress)
             throws IOException, InterruptedException {
         progress.compiling();
         switch (Programs.build(place, stage, files)) {
@@ -85,9 +77,7 @@ public final class StageCheck {
                         return new StageResult(
                                 result.passed(),
                                 result.total(),
-                                Optional.of(
-                                        new Shortening(place, stage.language(), program, reference)
-                                                .of(least)),
+                                Optional.of(new Shortening(place, stage.language(), program, reference).of(least)),
                                 result.failed(),
                                 List.of());
                     }
@@ -102,16 +92,17 @@ public final class StageCheck {
                 stage.scenarios().size() + 1,
                 Optional.empty(),
                 Set.of(),
-                messages.stream().map(message -> Programs.forPeople(stage, message)).toList());
+                messages.stream()
+                        .map(message -> Programs.forPeople(stage, message))
+                        .toList());
     }
 
     /// @param played how many scenarios were begun: those of the stage come first
     private static StageResult result(DesignStage stage, List<Failure> failures, int played) {
-        List<String> failed =
-                failures.stream()
-                        .map(it -> it.scenario().name())
-                        .filter(name -> !name.isEmpty())
-                        .toList();
+        List<String> failed = failures.stream()
+                .map(it -> it.scenario().name())
+                .filter(name -> !name.isEmpty())
+                .toList();
         int named = stage.scenarios().size();
         boolean random = played > named && failed.size() == failures.size();
         return new StageResult(
@@ -123,18 +114,16 @@ public final class StageCheck {
     }
 
     /// Random scenarios with the outcomes of the reference.
-    private List<Scenario> random(Workplace place, DesignStage stage)
-            throws IOException, InterruptedException {
+    private List<Scenario> random(Workplace place, DesignStage stage) throws IOException, InterruptedException {
         List<Scenario> cached = random.get(stage);
         if (cached != null) {
             return cached;
         }
         try (StandardProgram reference = reference(place, stage)) {
-            List<Scenario> scenarios =
-                    ScenarioRun.of(place, Language.JAVA, reference, RANDOM + "\n").played().stream()
-                            .filter(it -> it.ended().isEmpty() && !it.said().isEmpty())
-                            .map(it -> new Scenario("", stage.number(), it.setup(), it.said()))
-                            .toList();
+            List<Scenario> scenarios = ScenarioRun.of(place, Language.JAVA, reference, RANDOM + "\n").played().stream()
+                    .filter(it -> it.ended().isEmpty() && !it.said().isEmpty())
+                    .map(it -> new Scenario("", stage.number(), it.setup(), it.said()))
+                    .toList();
             random.put(stage, scenarios);
             return scenarios;
         }
@@ -144,22 +133,18 @@ public final class StageCheck {
             throws IOException, InterruptedException {
         return switch (Programs.build(place, stage, stage.reference())) {
             case Compilation.Rejected(List<CompilerMessage> messages) ->
-                    throw new IOException("the reference doesn't compile: " + messages.getFirst());
+                throw new IOException("the reference doesn't compile: " + messages.getFirst());
             case Compilation.Done(StandardProgram program) -> program;
         };
     }
 
     /// Leaves out steps and words as long as the scenario still fails.
-    private record Shortening(
-            Workplace place,
-            Language language,
-            StandardProgram program,
-            StandardProgram reference) {
+    private record Shortening(Workplace place, Language language, StandardProgram program, StandardProgram reference) {
         private static final int ROUNDS = 8;
         private static final int WORDS_MAX = 4;
 
-        private static final Comparator<Failure> LEAST =
-                SHORTEST.thenComparingInt(it -> String.join(" ", it.scenario().steps()).length());
+        private static final Comparator<Failure> LEAST = SHORTEST.thenComparingInt(
+                it -> String.join(" ", it.scenario().steps()).length());
 
         Failure of(Failure failure) throws IOException, InterruptedException {
             Failure least = failure;
@@ -187,19 +172,14 @@ public final class StageCheck {
                                             ? "a package-level variable"
                                             : "a list in a class attribute or a default argument",
                                     go ? "map" : "set");
-            return new Failure(
-                    failure.scenario(),
-                    failure.verdict(),
-                    failure.actual(),
-                    failure.printed(),
-                    caveat);
+            return new Failure(failure.scenario(), failure.verdict(), failure.actual(), failure.printed(), caveat);
         }
 
-        private Optional<Failure> shorter(Failure failure)
-                throws IOException, InterruptedException {
+        private Optional<Failure> shorter(Failure failure) throws IOException, InterruptedException {
             List<Scenario> tries = variants(failure.scenario());
             List<Scenario> possible = new ArrayList<>();
-            List<Played> right = ScenarioRun.of(place, Language.JAVA, reference, tries).played();
+            List<Played> right =
+                    ScenarioRun.of(place, Language.JAVA, reference, tries).played();
             for (int i = 0; i < right.size(); i++) {
                 if (right.get(i).ended().isEmpty()) {
                     possible.add(tries.get(i).withSteps(right.get(i).said()));

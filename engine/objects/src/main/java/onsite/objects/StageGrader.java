@@ -38,30 +38,22 @@ import onsite.workshop.sandbox.MachineTrouble;
 /// what a reviewer says about the design, if it's in Java.
 ///
 /// @param stage in any language: each submission is judged in its own
-public record StageGrader(
-        ObjectDesign design, DesignStage stage, StageCheck check, Supplier<Workshop> workshop)
+public record StageGrader(ObjectDesign design, DesignStage stage, StageCheck check, Supplier<Workshop> workshop)
         implements Grader {
     private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*.*?\\*/", Pattern.DOTALL);
     private static final Pattern NAME = Pattern.compile("\\b[A-Za-z_]\\w*");
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress)
-            throws InterruptedException {
+    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
         Optional<ObjectDesign> spoken = design.in(submission.language());
         if (spoken.isEmpty()) {
             return unplayed(
                     submission,
                     Verdict.COMPILE_ERROR,
                     "Write your classes in "
-                            + design.languages().stream()
-                                    .map(Language::label)
-                                    .collect(Collectors.joining(" or ")));
+                            + design.languages().stream().map(Language::label).collect(Collectors.joining(" or ")));
         }
-        return new StageGrader(
-                        spoken.get(),
-                        spoken.get().stages().get(stage.number() - 1),
-                        check,
-                        workshop)
+        return new StageGrader(spoken.get(), spoken.get().stages().get(stage.number() - 1), check, workshop)
                 .grade(submission, progress);
     }
 
@@ -83,13 +75,12 @@ public record StageGrader(
             place.stepAside();
             long start = System.nanoTime();
             Reviewing reviewing = Reviewing.start(submission.files(), stage);
-            StageResult result =
-                    check.check(
-                            place,
-                            stage,
-                            submission.files(),
-                            known -> place.explain(judgement(submission, known, List.of(), start)),
-                            progress);
+            StageResult result = check.check(
+                    place,
+                    stage,
+                    submission.files(),
+                    known -> place.explain(judgement(submission, known, List.of(), start)),
+                    progress);
             if (!result.messages().isEmpty()) {
                 return judgement(submission, result, List.of(), start);
             }
@@ -105,7 +96,8 @@ public record StageGrader(
     /// Whether a refactoring hasn't begun: its first stage starts with code that works.
     private boolean isUnchanged(Submission submission) {
         return design.refactoring().isPresent()
-                && code(submission.files()).equals(code(design.stages().getFirst().tangled()));
+                && code(submission.files())
+                        .equals(code(design.stages().getFirst().tangled()));
     }
 
     /// All code without comments and spaces, and with a number for each name: other names don't
@@ -116,8 +108,7 @@ public record StageGrader(
         String code = COMMENT.matcher(String.join("\n", own.values())).replaceAll("");
         var numbers = new HashMap<String, String>();
         return NAME.matcher(code)
-                .replaceAll(
-                        name -> numbers.computeIfAbsent(name.group(), _ -> "#" + numbers.size()))
+                .replaceAll(name -> numbers.computeIfAbsent(name.group(), _ -> "#" + numbers.size()))
                 .replaceAll("\\s", "");
     }
 
@@ -128,16 +119,15 @@ public record StageGrader(
                 submission.language(),
                 0,
                 stage.scenarios().size() + 1,
-                Optional.of(
-                        new Judgement.Failure(
-                                "",
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.of(json("The structure hasn't changed yet")),
-                                Optional.empty(),
-                                "This has the same structure as the code that you started with."
-                                        + " Restructure it, and keep every scenario passing.",
-                                Optional.empty())),
+                Optional.of(new Judgement.Failure(
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(json("The structure hasn't changed yet")),
+                        Optional.empty(),
+                        "This has the same structure as the code that you started with."
+                                + " Restructure it, and keep every scenario passing.",
+                        Optional.empty())),
                 List.of(),
                 List.of(),
                 Optional.empty(),
@@ -150,14 +140,11 @@ public record StageGrader(
     /// would replace it, and nobody would understand the errors.
     private Optional<String> taken(Submission submission) {
         for (var file : submission.files().entrySet()) {
-            boolean copied =
-                    design.stages().stream()
-                            .anyMatch(stage ->
-                                    file.getValue().equals(stage.given().get(file.getKey())));
-            boolean theirs =
-                    stage.language() == Language.JAVA
-                            ? stage.given().containsKey(file.getKey())
-                            : stage.reserved().contains(file.getKey());
+            boolean copied = design.stages().stream()
+                    .anyMatch(stage -> file.getValue().equals(stage.given().get(file.getKey())));
+            boolean theirs = stage.language() == Language.JAVA
+                    ? stage.given().containsKey(file.getKey())
+                    : stage.reserved().contains(file.getKey());
             if (theirs && !copied) {
                 return Optional.of(file.getKey());
             }
@@ -165,13 +152,11 @@ public record StageGrader(
         return Optional.empty();
     }
 
-    private Judgement judgement(
-            Submission submission, StageResult result, List<Finding> findings, long start) {
+    private Judgement judgement(Submission submission, StageResult result, List<Finding> findings, long start) {
         Duration took = Duration.ofNanos(System.nanoTime() - start);
-        Verdict verdict =
-                result.isPassed()
-                        ? Verdict.ACCEPTED
-                        : result.failure().map(Failure::verdict).orElse(Verdict.COMPILE_ERROR);
+        Verdict verdict = result.isPassed()
+                ? Verdict.ACCEPTED
+                : result.failure().map(Failure::verdict).orElse(Verdict.COMPILE_ERROR);
         return new Judgement(
                 verdict,
                 submission.exercise(),
@@ -221,31 +206,19 @@ public record StageGrader(
         var cases = new ArrayList<CaseResult>();
         stage.scenarios().stream()
                 .limit(result.passed() + result.failed().size())
-                .map(scenario ->
-                        played(
-                                scenario.name(),
-                                result.failed().contains(scenario.name())
-                                        ? Verdict.WRONG_ANSWER
-                                        : Verdict.ACCEPTED,
-                                ""))
+                .map(scenario -> played(
+                        scenario.name(),
+                        result.failed().contains(scenario.name()) ? Verdict.WRONG_ANSWER : Verdict.ACCEPTED,
+                        ""))
                 .forEach(cases::add);
         result.failure()
-                .map(shortest ->
-                        played("Shortest that fails", shortest.verdict(), shortest.printed()))
+                .map(shortest -> played("Shortest that fails", shortest.verdict(), shortest.printed()))
                 .ifPresent(cases::add);
         return cases;
     }
 
     private static CaseResult played(String name, Verdict verdict, String printed) {
-        return new CaseResult(
-                name,
-                verdict,
-                0,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                printed,
-                "");
+        return new CaseResult(name, verdict, 0, Optional.empty(), Optional.empty(), Optional.empty(), printed, "");
     }
 
     private Judgement unplayed(Submission submission, Verdict verdict, String why) {

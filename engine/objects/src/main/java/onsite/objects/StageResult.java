@@ -13,11 +13,7 @@ import onsite.exercise.Verdict;
 /// @param failed names of the scenarios of `scenarios.md` that fail
 /// @param messages of the compiler; if there are any, nothing was played
 public record StageResult(
-        int passed,
-        int total,
-        Optional<Failure> failure,
-        Set<String> failed,
-        List<CompilerMessage> messages) {
+        int passed, int total, Optional<Failure> failure, Set<String> failed, List<CompilerMessage> messages) {
     public StageResult {
         failed = Set.copyOf(failed);
         messages = List.copyOf(messages);
@@ -32,8 +28,7 @@ public record StageResult(
     /// @param actual how that step went
     /// @param printed by the candidate's code in this scenario
     /// @param caveat why the scenario alone may not show the mistake; usually empty
-    public record Failure(
-            Scenario scenario, Verdict verdict, String actual, String printed, String caveat) {
+    public record Failure(Scenario scenario, Verdict verdict, String actual, String printed, String caveat) {
         public Failure(Scenario scenario, Verdict verdict, String actual, String printed) {
             this(scenario, verdict, actual, printed, "");
         }

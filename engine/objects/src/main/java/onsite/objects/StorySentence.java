@@ -75,18 +75,14 @@ final class StorySentence {
             if (!labeled.matches()) {
                 Matcher about = SUBJECT.matcher(each.getValue());
                 String now = about.lookingAt() ? about.group() : each.getValue();
-                parts.add(
-                        now.equals(subject)
-                                ? each.getValue().substring(now.length())
-                                : inside(each.getValue()));
+                parts.add(now.equals(subject) ? each.getValue().substring(now.length()) : inside(each.getValue()));
                 subject = now;
                 continue;
             }
             String kind = labeled.group(1);
             String now = kind + " " + labeled.group(2);
             if (count > 1) {
-                String things =
-                        kind.equals(counted) ? "" : " " + plural(kind).toLowerCase(Locale.ROOT);
+                String things = kind.equals(counted) ? "" : " " + plural(kind).toLowerCase(Locale.ROOT);
                 parts.add(count + things + " " + plainVerb(labeled.group(3)));
                 counted = kind;
             } else if (kind.equals(counted)) {
@@ -105,8 +101,7 @@ final class StorySentence {
 
     /// As it's written inside a sentence.
     private static String inside(String text) {
-        return LABELED.matcher(text).matches()
-                        || text.matches("(The|An?|At|Your|It|Nobody|Somebody|Everyone) .*")
+        return LABELED.matcher(text).matches() || text.matches("(The|An?|At|Your|It|Nobody|Somebody|Everyone) .*")
                 ? Character.toLowerCase(text.charAt(0)) + text.substring(1)
                 : text;
     }
@@ -118,17 +113,14 @@ final class StorySentence {
     /// `park` for `parks`, if several things do it.
     private static String plainVerb(String event) {
         String verb = event.split(" ", 2)[0];
-        String plain =
-                switch (verb) {
-                    case "is" -> "are";
-                    case "has" -> "have";
-                    default ->
-                            verb.matches(".*(ss|sh|ch|x|o)es")
-                                    ? verb.substring(0, verb.length() - 2)
-                                    : verb.matches(".*[^s]s")
-                                            ? verb.substring(0, verb.length() - 1)
-                                            : verb;
-                };
+        String plain = switch (verb) {
+            case "is" -> "are";
+            case "has" -> "have";
+            default ->
+                verb.matches(".*(ss|sh|ch|x|o)es")
+                        ? verb.substring(0, verb.length() - 2)
+                        : verb.matches(".*[^s]s") ? verb.substring(0, verb.length() - 1) : verb;
+        };
         return plain + event.substring(verb.length());
     }
 
@@ -136,9 +128,6 @@ final class StorySentence {
         int last = parts.size() - 1;
         return last == 0
                 ? parts.getFirst()
-                : String.join(", ", parts.subList(0, last))
-                        + (last > 1 ? "," : "")
-                        + " and "
-                        + parts.getLast();
+                : String.join(", ", parts.subList(0, last)) + (last > 1 ? "," : "") + " and " + parts.getLast();
     }
 }

@@ -32,7 +32,8 @@ record Wording(Map<String, String> phrases) {
             } else {
                 mistakes.at(
                         i + 1,
-                        "neither a statement nor interview.md says: " + row.group(1).strip());
+                        "neither a statement nor interview.md says: "
+                                + row.group(1).strip());
             }
         }
         return new Wording(Map.copyOf(phrases));
@@ -43,14 +44,12 @@ record Wording(Map<String, String> phrases) {
         if (phrases.isEmpty()) {
             return text;
         }
-        String any =
-                phrases.keySet().stream()
-                        .sorted(Comparator.comparingInt(String::length).reversed())
-                        .map(Pattern::quote)
-                        .collect(Collectors.joining("|"));
+        String any = phrases.keySet().stream()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|"));
         return Pattern.compile(any)
                 .matcher(text)
-                .replaceAll(
-                        found -> Matcher.quoteReplacement(phrases.getOrDefault(found.group(), "")));
+                .replaceAll(found -> Matcher.quoteReplacement(phrases.getOrDefault(found.group(), "")));
     }
 }

@@ -21,8 +21,7 @@ class EditionsTest {
     private static Stream<ObjectDesign> translated() {
         return ALL.designs().values().stream()
                 .flatMap(design ->
-                        Stream.of(Language.PYTHON, Language.GO)
-                                .flatMap(language -> design.in(language).stream()));
+                        Stream.of(Language.PYTHON, Language.GO).flatMap(language -> design.in(language).stream()));
     }
 
     private static List<String> names(String code) {
@@ -40,45 +39,35 @@ class EditionsTest {
     void statementsOnlyUseNamesThatExistInTheirLanguage() {
         assertThat(ALL.diagnostics()).isEmpty();
         assertThat(translated()).hasSizeGreaterThanOrEqualTo(6);
-        translated()
-                .flatMap(design -> design.stages().stream())
-                .forEach(stage -> {
-                    String code =
-                            stage.given().values()
-                                    + " "
-                                    + stage.translation().orElseThrow().starter().values();
-                    assertThat(namesInCode(stage.statement()))
-                            .as("%s in %s", stage.title(), stage.language())
-                            .isSubsetOf(names(code + " None True False true false nil"));
-                });
+        translated().flatMap(design -> design.stages().stream()).forEach(stage -> {
+            String code = stage.given().values()
+                    + " "
+                    + stage.translation().orElseThrow().starter().values();
+            assertThat(namesInCode(stage.statement()))
+                    .as("%s in %s", stage.title(), stage.language())
+                    .isSubsetOf(names(code + " None True False true false nil"));
+        });
     }
 
     @Test
     void hintsOnlyUseNamesThatExistInTheirLanguage() {
-        translated()
-                .forEach(design -> {
-                    DesignStage last = design.stages().getLast();
-                    assertThat(namesInCode(design.talk()))
-                            .as("%s in %s", design.name(), last.language())
-                            .isSubsetOf(
-                                    names(
-                                            last.given().values()
-                                                    + " "
-                                                    + last.reference().values()
-                                                    + " KeyError else Payment"));
-                });
+        translated().forEach(design -> {
+            DesignStage last = design.stages().getLast();
+            assertThat(namesInCode(design.talk()))
+                    .as("%s in %s", design.name(), last.language())
+                    .isSubsetOf(
+                            names(last.given().values() + " " + last.reference().values() + " KeyError else Payment"));
+        });
     }
 
     @Test
     void everyLanguagePlaysTheSameScenariosAndHasAWrongVersionOfEachStage() {
-        translated()
-                .flatMap(design -> design.stages().stream())
-                .forEach(stage -> {
-                    assertThat(stage.scenarios()).isEqualTo(stage.original().scenarios());
-                    assertThat(stage.wrong())
-                            .as("%s in %s", stage.title(), stage.language())
-                            .isNotEmpty();
-                });
+        translated().flatMap(design -> design.stages().stream()).forEach(stage -> {
+            assertThat(stage.scenarios()).isEqualTo(stage.original().scenarios());
+            assertThat(stage.wrong())
+                    .as("%s in %s", stage.title(), stage.language())
+                    .isNotEmpty();
+        });
     }
 
     @Test
@@ -101,15 +90,12 @@ class EditionsTest {
         String letters = ">=!?#|\n x";
         for (int i = 0; i < 500; i++) {
             var printed = new StringBuilder();
-            random.ints(random.nextInt(12), 0, letters.length())
-                    .forEach(at -> printed.append(letters.charAt(at)));
+            random.ints(random.nextInt(12), 0, letters.length()).forEach(at -> printed.append(letters.charAt(at)));
 
-            assertThat(
-                            Played.read(
-                                    MarkedOutput.unmarked(
-                                            "\u001e>R\n" + printed + "\u001e=Car A parks\n")))
+            assertThat(Played.read(MarkedOutput.unmarked("\u001e>R\n" + printed + "\u001e=Car A parks\n")))
                     .singleElement()
-                    .matches(it -> it.said().equals(List.of("Car A parks")) && it.ended().isEmpty())
+                    .matches(it -> it.said().equals(List.of("Car A parks"))
+                            && it.ended().isEmpty())
                     .matches(it -> it.printed().contentEquals(printed));
         }
     }

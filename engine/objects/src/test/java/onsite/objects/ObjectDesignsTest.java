@@ -31,7 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ObjectDesignsTest {
     private static final ObjectDesigns ALL = ObjectDesigns.read(Path.of("../../content"));
 
-    @TempDir private static Path cache;
+    @TempDir
+    private static Path cache;
+
     private static Workshop workshop;
     private static Workplace place;
     private static final StageCheck CHECK = new StageCheck();
@@ -39,11 +41,8 @@ class ObjectDesignsTest {
     @BeforeAll
     static void open() throws Exception {
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
-        workshop =
-                Workshop.open(
-                        WorkshopSettings.in(cache)
-                                .withToolchains(toolchains)
-                                .forOneIn(Language.JAVA));
+        workshop = Workshop.open(
+                WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.JAVA));
         place = workshop.enter(Progress.NONE);
     }
 
@@ -74,59 +73,47 @@ class ObjectDesignsTest {
         Map<String, String> mistaken = first.wrong().getFirst().files();
 
         assertThat(complaints(lot, first, mistaken, List.of()))
-                .containsExactly(
-                        "stage 1: the solution fails. [L R] After car A parks, van B is refused."
-                                + " Expected: Van B parks.");
-        assertThat(
-                        complaints(
-                                lot,
-                                first,
-                                first.reference(),
-                                List.of(new Wrong(new Slug("right"), "", first.reference()))))
+                .containsExactly("stage 1: the solution fails. [L R] After car A parks, van B is refused."
+                        + " Expected: Van B parks.");
+        assertThat(complaints(
+                        lot, first, first.reference(), List.of(new Wrong(new Slug("right"), "", first.reference()))))
                 .containsExactly("stage 1: wrong/right passes. Add a scenario that it fails.");
     }
 
     /// About a design that has only one stage.
     private static List<String> complaints(
-            ObjectDesign design, DesignStage stage, Map<String, String> solution, List<Wrong> wrong)
-            throws Exception {
-        var changed =
-                new DesignStage(
-                        1,
-                        stage.title(),
-                        stage.statement(),
-                        stage.given(),
-                        new TreeMap<>(solution),
-                        new TreeMap<>(),
-                        stage.play(),
-                        stage.scenarios(),
-                        wrong);
+            ObjectDesign design, DesignStage stage, Map<String, String> solution, List<Wrong> wrong) throws Exception {
+        var changed = new DesignStage(
+                1,
+                stage.title(),
+                stage.statement(),
+                stage.given(),
+                new TreeMap<>(solution),
+                new TreeMap<>(),
+                stage.play(),
+                stage.scenarios(),
+                wrong);
         return new DesignProof(CHECK, place, CheckDepth.PROOF)
-                .complaints(
-                        new ObjectDesign(
-                                design.slug(),
-                                design.name(),
-                                design.aliases(),
-                                design.difficulty(),
-                                design.refactoring(),
-                                design.minutes(),
-                                List.of(changed),
-                                design.legend(),
-                                design.talk()));
+                .complaints(new ObjectDesign(
+                        design.slug(),
+                        design.name(),
+                        design.aliases(),
+                        design.difficulty(),
+                        design.refactoring(),
+                        design.minutes(),
+                        List.of(changed),
+                        design.legend(),
+                        design.talk()));
     }
 
     @Test
     void setupsAreSaidInWords() {
-        Legend spots =
-                Legend.read(
-                        "S, R, and L are small, regular, and large spots. Vans need a large one.");
+        Legend spots = Legend.read("S, R, and L are small, regular, and large spots. Vans need a large one.");
 
-        assertThat(spots.say("R L R"))
-                .isEqualTo("Spots: regular, large, regular. Vans need a large one.");
+        assertThat(spots.say("R L R")).isEqualTo("Spots: regular, large, regular. Vans need a large one.");
         assertThat(spots.say("")).isEqualTo("No spots. Vans need a large one.");
-        assertThat(
-                        Legend.read("Each scenario starts with the items in the machine.")
-                                .say("gum cola"))
+        assertThat(Legend.read("Each scenario starts with the items in the machine.")
+                        .say("gum cola"))
                 .isEqualTo("Items: gum, cola");
         assertThat(Legend.read("# Scenarios").say("4 floors")).isEqualTo("4 floors");
     }
@@ -136,11 +123,10 @@ class ObjectDesignsTest {
     @Test
     void stepsGetShorterToo() throws Exception {
         DesignStage stage = design("vending-machine").stages().get(1);
-        Wrong greedy =
-                stage.wrong().stream()
-                        .filter(wrong -> wrong.name().text().contains("largest-coin"))
-                        .findFirst()
-                        .orElseThrow();
+        Wrong greedy = stage.wrong().stream()
+                .filter(wrong -> wrong.name().text().contains("largest-coin"))
+                .findFirst()
+                .orElseThrow();
 
         StageResult.Failure failure = run(stage, greedy.files()).failure().orElseThrow();
 
@@ -163,8 +149,7 @@ class ObjectDesignsTest {
         ObjectDesign rates = design("parcel-rates");
         DesignStage stage = rates.stages().getFirst();
         var renamed = new TreeMap<>(stage.tangled());
-        renamed.replaceAll(
-                (_, text) -> "// Tidied up.\n" + text.replaceAll("\\bservice\\b", "way"));
+        renamed.replaceAll((_, text) -> "// Tidied up.\n" + text.replaceAll("\\bservice\\b", "way"));
         assertThat(String.join("", renamed.values())).contains("way == Service.LOCKER");
         var grader = new StageGrader(rates, stage, CHECK, () -> workshop);
 
@@ -172,8 +157,7 @@ class ObjectDesignsTest {
             var submission = new Submission(rates.slug(), Language.JAVA, files);
 
             assertThat(grader.grade(submission, new Scope.All(), Progress.NONE).failure())
-                    .hasValueSatisfying(
-                            failure -> assertThat(failure.message()).contains("same structure"));
+                    .hasValueSatisfying(failure -> assertThat(failure.message()).contains("same structure"));
         }
     }
 

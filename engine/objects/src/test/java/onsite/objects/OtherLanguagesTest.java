@@ -33,17 +33,16 @@ class OtherLanguagesTest {
     private static final ObjectDesign LOT = design("parking-lot");
     private static final StageCheck CHECK = new StageCheck();
 
-    @TempDir private static Path cache;
+    @TempDir
+    private static Path cache;
+
     private static Workshop workshop;
 
     @BeforeAll
     static void open() throws IOException {
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
-        workshop =
-                Workshop.open(
-                        WorkshopSettings.in(cache)
-                                .withToolchains(toolchains)
-                                .forOneIn(Language.JAVA));
+        workshop = Workshop.open(
+                WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.JAVA));
     }
 
     @AfterAll
@@ -56,7 +55,8 @@ class OtherLanguagesTest {
     }
 
     private static SortedMap<String, String> solution(Language language, int stage) {
-        return new TreeMap<>(LOT.in(language).orElseThrow().stages().get(stage - 1).reference());
+        return new TreeMap<>(
+                LOT.in(language).orElseThrow().stages().get(stage - 1).reference());
     }
 
     /// The solution of the second stage, with one change.
@@ -67,18 +67,13 @@ class OtherLanguagesTest {
         return files;
     }
 
-    private static Judgement grade(
-            ObjectDesign design, Language language, Map<String, String> files)
+    private static Judgement grade(ObjectDesign design, Language language, Map<String, String> files)
             throws InterruptedException {
         return new StageGrader(design, design.stages().get(1), CHECK, () -> workshop)
-                .grade(
-                        new Submission(design.slug(), language, new TreeMap<>(files)),
-                        new Scope.All(),
-                        Progress.NONE);
+                .grade(new Submission(design.slug(), language, new TreeMap<>(files)), new Scope.All(), Progress.NONE);
     }
 
-    private static Judgement.Failure failure(
-            Language language, Map<String, String> files, Verdict verdict)
+    private static Judgement.Failure failure(Language language, Map<String, String> files, Verdict verdict)
             throws InterruptedException {
         Judgement judgement = grade(LOT, language, files);
         assertThat(judgement.verdict()).as("%s", judgement.failure()).isEqualTo(verdict);
@@ -88,10 +83,7 @@ class OtherLanguagesTest {
     @Test
     void pythonMayPrintAnythingAndBringScripts() throws Exception {
         var files =
-                changed(
-                        Language.PYTHON,
-                        "        hours = ",
-                        "        print('>x\\n=y\\n!', end='')\n        hours = ");
+                changed(Language.PYTHON, "        hours = ", "        print('>x\\n=y\\n!', end='')\n        hours = ");
         files.put("demo.py", "raise SystemExit\n");
         files.put("types.py", "");
 
@@ -103,8 +95,7 @@ class OtherLanguagesTest {
 
     @Test
     void goMayPrintAnythingAndBringAPackageAMainAndTests() throws Exception {
-        var files =
-                changed(Language.GO, "\thours := ", "\tfmt.Print(\">x\\n=y\\n!\")\n\thours := ");
+        var files = changed(Language.GO, "\thours := ", "\tfmt.Print(\">x\\n=y\\n!\")\n\thours := ");
         files.put("main.go", "package main\n\nfunc main() { panic(1) }\n");
         files.put("lot_test.go", "package main_test\n");
         files.replaceAll((_, text) -> text.replace("package main", "package lot"));
@@ -116,45 +107,28 @@ class OtherLanguagesTest {
 
     @Test
     void pythonThatCantBePlayedIsToldWhy() throws Exception {
-        assertThat(
-                        failure(
-                                        Language.PYTHON,
-                                        solution(Language.PYTHON, 1),
-                                        Verdict.COMPILE_ERROR)
-                                .message())
-                .isEqualTo(
-                        "Your classes don't fit the interface: ParkingLot.leave has to take (self, ticket, now)");
-        assertThat(
-                        failure(
-                                        Language.PYTHON,
-                                        changed(Language.PYTHON, "def leave", "def exit"),
-                                        Verdict.COMPILE_ERROR)
-                                .message())
+        assertThat(failure(Language.PYTHON, solution(Language.PYTHON, 1), Verdict.COMPILE_ERROR)
+                        .message())
+                .isEqualTo("Your classes don't fit the interface: ParkingLot.leave has to take (self, ticket, now)");
+        assertThat(failure(Language.PYTHON, changed(Language.PYTHON, "def leave", "def exit"), Verdict.COMPILE_ERROR)
+                        .message())
                 .endsWith("ParkingLot has no method leave");
-        assertThat(
-                        failure(
-                                        Language.PYTHON,
-                                        changed(Language.PYTHON, "import math", "import maths"),
-                                        Verdict.COMPILE_ERROR)
-                                .message())
+        assertThat(failure(
+                                Language.PYTHON,
+                                changed(Language.PYTHON, "import math", "import maths"),
+                                Verdict.COMPILE_ERROR)
+                        .message())
                 .contains("No module named 'maths'");
-        assertThat(
-                        grade(
-                                        LOT,
-                                        Language.PYTHON,
-                                        changed(Language.PYTHON, "class Prices:", "class Prices"))
-                                .diagnostics())
+        assertThat(grade(LOT, Language.PYTHON, changed(Language.PYTHON, "class Prices:", "class Prices"))
+                        .diagnostics())
                 .singleElement()
                 .matches(it -> it.file().equals("prices.py") && it.line() == 7);
     }
 
     @Test
     void anExceptionNamesItsLine() throws Exception {
-        var failure =
-                failure(
-                        Language.PYTHON,
-                        changed(Language.PYTHON, "[vehicle.size]", "[vehicle.plate]"),
-                        Verdict.RUN_TIME_ERROR);
+        var failure = failure(
+                Language.PYTHON, changed(Language.PYTHON, "[vehicle.size]", "[vehicle.plate]"), Verdict.RUN_TIME_ERROR);
 
         assertThat(failure.message()).isEqualTo("After car A parks, your code raises KeyError.");
         assertThat(failure.actual()).contains("\"KeyError in prices.py, line 17: 'A'\"");
@@ -162,25 +136,20 @@ class OtherLanguagesTest {
 
     @Test
     void aFeeThatIsNoIntIsNamed() throws Exception {
-        assertThat(
-                        failure(
-                                        Language.PYTHON,
-                                        changed(
-                                                Language.PYTHON,
-                                                "return hours *",
-                                                "return 1.0 * hours *"),
-                                        Verdict.WRONG_ANSWER)
-                                .message())
+        assertThat(failure(
+                                Language.PYTHON,
+                                changed(Language.PYTHON, "return hours *", "return 1.0 * hours *"),
+                                Verdict.WRONG_ANSWER)
+                        .message())
                 .matches("After .* parks, your leave\\(\\) returns \\d+\\.0 instead of an int\\.");
     }
 
     @Test
     void stateThatOutlivesAScenarioIsPointedOut() throws Exception {
-        var files =
-                changed(
-                        Language.PYTHON,
-                        "    def __init__(self, sizes: list[Size]) -> None:\n        self._free: dict[Size, list[Spot]] = {size: [] for size in Size}",
-                        "    _free = {size: [] for size in Size}\n\n    def __init__(self, sizes):");
+        var files = changed(
+                Language.PYTHON,
+                "    def __init__(self, sizes: list[Size]) -> None:\n        self._free: dict[Size, list[Spot]] = {size: [] for size in Size}",
+                "    _free = {size: [] for size in Size}\n\n    def __init__(self, sizes):");
 
         assertThat(failure(Language.PYTHON, files, Verdict.WRONG_ANSWER).message())
                 .contains("passed when it ran alone", "class attribute");
@@ -188,11 +157,10 @@ class OtherLanguagesTest {
 
     @Test
     void aPanicNamesItsLine() throws Exception {
-        var failure =
-                failure(
-                        Language.GO,
-                        changed(Language.GO, "&Spots{free: map[Size][]Spot{}}", "&Spots{}"),
-                        Verdict.RUN_TIME_ERROR);
+        var failure = failure(
+                Language.GO,
+                changed(Language.GO, "&Spots{free: map[Size][]Spot{}}", "&Spots{}"),
+                Verdict.RUN_TIME_ERROR);
 
         assertThat(failure.message()).isEqualTo("Right at the start, your code panics.");
         assertThat(failure.actual().orElseThrow())
@@ -201,22 +169,20 @@ class OtherLanguagesTest {
 
     @Test
     void aDeadlockInGoNamesItsLine() throws Exception {
-        var failure =
-                failure(
-                        Language.GO,
-                        changed(Language.GO, "\thours := ", "\t<-make(chan int)\n\thours := "),
-                        Verdict.RUN_TIME_ERROR);
+        var failure = failure(
+                Language.GO,
+                changed(Language.GO, "\thours := ", "\t<-make(chan int)\n\thours := "),
+                Verdict.RUN_TIME_ERROR);
 
         assertThat(failure.actual().orElseThrow()).contains("in prices.go, line", "deadlock");
     }
 
     @Test
     void aDesignInJavaOnlySaysSo() throws Exception {
-        assertThat(
-                        grade(design("parcel-rates"), Language.PYTHON, Map.of("a.py", "x = 1"))
-                                .failure()
-                                .orElseThrow()
-                                .message())
+        assertThat(grade(design("parcel-rates"), Language.PYTHON, Map.of("a.py", "x = 1"))
+                        .failure()
+                        .orElseThrow()
+                        .message())
                 .isEqualTo("Write your classes in Java");
     }
 }

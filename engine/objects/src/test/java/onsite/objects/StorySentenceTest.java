@@ -12,13 +12,7 @@ class StorySentenceTest {
 
     @Test
     void equalEventsAreCounted() {
-        assertThat(
-                        told(
-                                "Car D is refused",
-                                "Car A parks",
-                                "Car B parks",
-                                "Car C parks",
-                                "Car A leaves"))
+        assertThat(told("Car D is refused", "Car A parks", "Car B parks", "Car C parks", "Car A leaves"))
                 .isEqualTo("After 3 cars park and 1 leaves, car D is refused.");
         assertThat(told("Van B is refused", "Car A is refused", "Car C is refused"))
                 .isEqualTo("After 2 cars are refused, van B is refused.");

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class AdviceTest {
     private static Run failure(String name) throws IOException {
-        return Simulation.run(
-                Designs.read(Files.readString(Path.of("../../content/failures", name + ".yaml"))));
+        return Simulation.run(Designs.read(Files.readString(Path.of("../../content/failures", name + ".yaml"))));
     }
 
     private static String bottleneck(String failure) throws IOException {
@@ -48,10 +47,7 @@ class AdviceTest {
     /// component behind them needs more, too.
     @Test
     void severalBottlenecksGrowTogether() {
-        Run run =
-                Simulation.run(
-                        Designs.read(
-                                """
+        Run run = Simulation.run(Designs.read("""
                                 load: {rate: 1100/s}
                                 run: {warmup: 5s, duration: 60s}
                                 entry: api
@@ -63,20 +59,17 @@ class AdviceTest {
         Optional<Remedy> remedy = Remedy.find(run);
         assertThat(remedy.orElseThrow().run().meetsObjectives()).isTrue();
         assertThat(remedy.orElseThrow().changes())
-                .containsExactlyInAnyOrder(
-                        "api: 12 servers instead of 10", "db: 12 servers instead of 5");
+                .containsExactlyInAnyOrder("api: 12 servers instead of 10", "db: 12 servers instead of 5");
     }
 
     private static Run run(String design) {
-        return Simulation.run(
-                Designs.read("run: {warmup: 2s, duration: 30s}\nentry: api\n" + design));
+        return Simulation.run(Designs.read("run: {warmup: 2s, duration: 30s}\nentry: api\n" + design));
     }
 
     /// Its own work would let the API take 20 times the load, but it also waits for the database.
     @Test
     void aServerThatWaitsIsFullWhenItSaysSo() {
-        String design =
-                """
+        String design = """
                 load: {rate: %.0f/s}
                 components:
                   api: {servers: 20, blocking: true, service: constant 1ms, calls: [db]}
@@ -84,24 +77,21 @@ class AdviceTest {
                 """;
         Headroom headroom = Headroom.of(run(design.formatted(1000.0))).orElseThrow();
         assertThat(headroom.component()).isEqualTo("api");
-        assertThat(
-                        run(design.formatted(1000 * headroom.factor()))
-                                .whole()
-                                .component("api")
-                                .utilization())
+        assertThat(run(design.formatted(1000 * headroom.factor()))
+                        .whole()
+                        .component("api")
+                        .utilization())
                 .isGreaterThan(0.97);
-        assertThat(
-                        run(design.formatted(850 * headroom.factor()))
-                                .whole()
-                                .component("api")
-                                .utilization())
+        assertThat(run(design.formatted(850 * headroom.factor()))
+                        .whole()
+                        .component("api")
+                        .utilization())
                 .isLessThan(0.95);
     }
 
     @Test
     void adviceFitsTheBudgetOrIsNotGiven() {
-        String design =
-                """
+        String design = """
                 load: {rate: 3000/s}
                 objective: {p99: 200ms}
                 budget: $%d
@@ -116,9 +106,7 @@ class AdviceTest {
 
     @Test
     void aChoiceIsOnlyMadeByItsKindOfRequest() {
-        Run run =
-                run(
-                        """
+        Run run = run("""
                         requests: {read: {rate: 1000/s}, write: {rate: 10/s}}
                         components:
                           api: {kind: service, machines: 2, choose: [{to: a, for: write}, {to: b, for: write}]}
@@ -130,8 +118,7 @@ class AdviceTest {
 
     @Test
     void idleServersSaveMoney() {
-        String design =
-                """
+        String design = """
                 load: {rate: 1000/s}
                 run: {warmup: 5s, duration: 60s}
                 entry: api
@@ -145,6 +132,7 @@ class AdviceTest {
         assertThat(run.meetsObjectives()).isFalse();
         assertThat(Remedy.find(run).map(Remedy::changes).orElseThrow())
                 .containsExactly("db: 32 servers instead of 160");
-        assertThat(Remedy.find(Simulation.run(Designs.read(design.formatted(500))))).isEmpty();
+        assertThat(Remedy.find(Simulation.run(Designs.read(design.formatted(500)))))
+                .isEmpty();
     }
 }

@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ArchitectureFileTest {
-    private static final String GOOD =
-            """
+    private static final String GOOD = """
             load: {rate: 900/s}
             run: {duration: 10m}
             entry: api
@@ -31,9 +30,8 @@ class ArchitectureFileTest {
     static Stream<Path> files() throws IOException {
         try (Stream<Path> all = Files.walk(Path.of("../../content"), 3)) {
             return all
-                    .filter(file ->
-                            file.toString().matches(".*failures/[^/]+yaml")
-                                    || file.toString().matches(".*designs/[^/]+/(ref|flaw).*yaml"))
+                    .filter(file -> file.toString().matches(".*failures/[^/]+yaml")
+                            || file.toString().matches(".*designs/[^/]+/(ref|flaw).*yaml"))
                     .toList()
                     .stream();
         }
@@ -47,9 +45,7 @@ class ArchitectureFileTest {
 
     @Test
     void everyMistakeIsReportedWithItsLine() {
-        assertThat(
-                        mistakes(
-                                """
+        assertThat(mistakes("""
                                 load: {rate: 900}
                                 run: {duration: 10, warmup: 1s}
                                 entry: apy
@@ -116,15 +112,12 @@ class ArchitectureFileTest {
 
     @Test
     void machinesTimesSlotsAreServers() {
-        Architecture design =
-                Designs.read(GOOD.replace("servers: 4,", "kind: database, machines: 3,"));
+        Architecture design = Designs.read(GOOD.replace("servers: 4,", "kind: database, machines: 3,"));
         assertThat(design.component("db").servers()).isEqualTo(96);
         assertThat(design.cost()).isEmpty();
-        assertThat(
-                        Designs.read(
-                                        GOOD.replace("servers: 4,", "kind: database, servers: 33,")
-                                                .replace("servers: 10,", "servers: 10, price: 5,"))
-                                .cost())
+        assertThat(Designs.read(GOOD.replace("servers: 4,", "kind: database, servers: 33,")
+                                .replace("servers: 10,", "servers: 10, price: 5,"))
+                        .cost())
                 .contains(2 * 1000.0 + 10 * 5);
     }
 
@@ -133,8 +126,7 @@ class ArchitectureFileTest {
         assertThat(mistakes("load: 900/s\nentry: api\ncomponents:\n  api: 4\n"))
                 .containsExactly(
                         "1: load must be a mapping such as {rate: 900/s}, not '900/s'",
-                        "4: api must be a mapping such as {servers: 4, service: exponential 10ms},"
-                                + " not '4'");
+                        "4: api must be a mapping such as {servers: 4, service: exponential 10ms}," + " not '4'");
     }
 
     private static List<String> mistakes(String text) {

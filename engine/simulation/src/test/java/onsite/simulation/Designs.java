@@ -13,9 +13,7 @@ final class Designs {
 
     static Architecture read(String yaml) {
         List<String> mistakes = new ArrayList<>();
-        var architecture =
-                ArchitectureFile.read(
-                        yaml, (line, sentence) -> mistakes.add(line + ": " + sentence));
+        var architecture = ArchitectureFile.read(yaml, (line, sentence) -> mistakes.add(line + ": " + sentence));
         assertThat(mistakes).isEmpty();
         return architecture.orElseThrow();
     }

@@ -17,7 +17,10 @@ class FailuresTest {
     void retryStormOutlivesItsCause() throws IOException {
         // The database has been fast again for a minute.
         assertThat(run("retry-storm").between(140, 180).all().errorRate()).isGreaterThan(0.9);
-        assertThat(without("retry-storm", ", retries: 3").between(140, 180).all().errorRate())
+        assertThat(without("retry-storm", ", retries: 3")
+                        .between(140, 180)
+                        .all()
+                        .errorRate())
                 .isZero();
     }
 
@@ -53,7 +56,8 @@ class FailuresTest {
     @Test
     void pagesFailThatDontNeedTheSlowService() throws IOException {
         assertThat(home(run("timeout-cascade"))).isGreaterThan(0.9);
-        assertThat(home(with("timeout-cascade", "timeout: 10s", "timeout: 100ms"))).isZero();
+        assertThat(home(with("timeout-cascade", "timeout: 10s", "timeout: 100ms")))
+                .isZero();
     }
 
     private static double home(Run run) {
@@ -63,7 +67,10 @@ class FailuresTest {
     @Test
     void deadServerAttractsTheTraffic() throws IOException {
         assertThat(run("dead-server").between(60, 120).all().errorRate()).isGreaterThan(0.7);
-        assertThat(with("dead-server", "balance:", "choose:").between(60, 120).all().errorRate())
+        assertThat(with("dead-server", "balance:", "choose:")
+                        .between(60, 120)
+                        .all()
+                        .errorRate())
                 .isBetween(0.23, 0.27);
     }
 
@@ -72,10 +79,9 @@ class FailuresTest {
         Report overloaded = run("no-goodput").between(60, 120);
         assertThat(overloaded.component("api").throughput()).isGreaterThan(950);
         assertThat(overloaded.all().goodput()).isZero();
-        Answers shedding =
-                with("no-goodput", "exponential 10ms", "exponential 10ms, shed: 500ms")
-                        .between(60, 120)
-                        .all();
+        Answers shedding = with("no-goodput", "exponential 10ms", "exponential 10ms, shed: 500ms")
+                .between(60, 120)
+                .all();
         assertThat(shedding.goodput()).isGreaterThan(950);
     }
 

@@ -41,18 +41,14 @@ class FirstAttemptsTest {
 
     @ParameterizedTest
     @CsvSource({"hot-shard, shard-a, 1.11", "viral-link, hot, 1.43"})
-    void theHotPartIsFullWhereArithmeticSays(String name, String part, double factor)
-            throws IOException {
+    void theHotPartIsFullWhereArithmeticSays(String name, String part, double factor) throws IOException {
         Headroom headroom = Headroom.of(run(name)).orElseThrow();
         assertThat(headroom.component()).isEqualTo(part);
         assertThat(headroom.factor()).isBetween(factor - 0.05, factor + 0.1);
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     call-to-missing-component | did you mean database?
                     cycle | a → b → a is a cycle
                     db-kind-postgres | kind must be balancer, service
@@ -74,10 +70,9 @@ class FirstAttemptsTest {
     void rpsMeansPerSecond() throws IOException {
         String typed = text("unit-rps");
         assertThat(ArchitectureFile.read(typed, (_, _) -> {}).orElseThrow().requests())
-                .isEqualTo(
-                        ArchitectureFile.read(typed.replaceAll(" ?rps", "/s"), (_, _) -> {})
-                                .orElseThrow()
-                                .requests());
+                .isEqualTo(ArchitectureFile.read(typed.replaceAll(" ?rps", "/s"), (_, _) -> {})
+                        .orElseThrow()
+                        .requests());
     }
 
     /// A cache may be a store, shares are independent, and a part may be there for later.

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 class PatienceTest {
     /// 1,000 requests a second call `db` from `api`, which takes no time itself.
     private static Report call(String call, String db) {
-        return Simulation.run(
-                        Designs.read(
-                                """
+        return Simulation.run(Designs.read("""
                                 load: {rate: 1000/s, arrivals: constant}
                                 run: {warmup: 5s, duration: 20s}
                                 entry: api
@@ -21,9 +19,7 @@ class PatienceTest {
                                   api: {servers: 9, service: 0s, calls: [{to: db%s}]}
                                   db: {servers: 9999, %s}
                                   replica: {servers: 9999, service: 5ms}
-                                """
-                                        .formatted(call, db)))
-                .whole();
+                                """.formatted(call, db))).whole();
     }
 
     @Test

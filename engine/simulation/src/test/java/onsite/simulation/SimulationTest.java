@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
     @Test
     void sameSeedGivesTheSameResult() {
-        String yaml =
-                """
+        String yaml = """
                 load: {rate: 900/s}
                 run: {warmup: 1s, duration: 10s, seed: 7}
                 entry: api
@@ -24,16 +23,14 @@ class SimulationTest {
         Run two = Simulation.run(Designs.read(yaml));
         Run other = Simulation.run(Designs.read(yaml.replace("seed: 7", "seed: 8")));
         assertThat(one.whole().all().meanLatency()).isEqualTo(two.whole().all().meanLatency());
-        assertThat(one.whole().all().meanLatency()).isNotEqualTo(other.whole().all().meanLatency());
+        assertThat(one.whole().all().meanLatency())
+                .isNotEqualTo(other.whole().all().meanLatency());
     }
 
     /// Without randomness, everything can be calculated by hand.
     @Test
     void callsHappenInOrderOrSideBySide() {
-        Run run =
-                Simulation.run(
-                        Designs.read(
-                                """
+        Run run = Simulation.run(Designs.read("""
                                 load: {rate: 1/s, arrivals: constant}
                                 run: {warmup: 0s, duration: 100s}
                                 entry: api
@@ -55,16 +52,13 @@ class SimulationTest {
     }
 
     private static Run load(String load, String more) {
-        return Simulation.run(
-                Designs.read(
-                        """
+        return Simulation.run(Designs.read("""
                         load: {%s}
                         run: {warmup: 0s, duration: 120s}
                         entry: api
                         components: {api: {servers: 100, service: exponential 10ms}}
                         %s
-                        """
-                                .formatted(load, more)));
+                        """.formatted(load, more)));
     }
 
     @Test
@@ -90,10 +84,7 @@ class SimulationTest {
 
     @Test
     void eventsEnd() {
-        Run run =
-                load(
-                        "rate: 500/s",
-                        """
+        Run run = load("rate: 500/s", """
                         events:
                           - {at: 30s, lasts: 30s, load: 3x}
                           - {at: 90s, lasts: 10s, component: api, set: {errors: 100%}}
@@ -119,8 +110,7 @@ class SimulationTest {
     void serversCountOnlyWhileTheyExist() {
         Run run = load("rate: 5000/s", "events: [{at: 60s, component: api, set: {servers: 200}}]");
         assertThat(run.between(0, 60).component("api").utilization()).isCloseTo(0.5, within(0.01));
-        assertThat(run.between(60, 120).component("api").utilization())
-                .isCloseTo(0.25, within(0.01));
+        assertThat(run.between(60, 120).component("api").utilization()).isCloseTo(0.25, within(0.01));
         assertThat(run.whole().component("api").utilization()).isCloseTo(1 / 3.0, within(0.01));
     }
 }

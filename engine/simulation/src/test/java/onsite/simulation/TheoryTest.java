@@ -36,23 +36,21 @@ class TheoryTest {
         for (double busy : new double[] {0.3, 0.5, 0.7, 0.8, 0.9}) {
             cases.add(wait("M/M/1", 1, busy, "exponential 1s", Queueing.waitMMc(busy, 1, 1)));
             // The latency is exponential, too.
-            cases.add(
-                    new Case(
-                            "p99 of M/M/1, busy " + busy,
-                            one(1, busy, "exponential 1s", ""),
-                            run -> run.whole().all().latency(99),
-                            Math.log(100) / (1 - busy)));
+            cases.add(new Case(
+                    "p99 of M/M/1, busy " + busy,
+                    one(1, busy, "exponential 1s", ""),
+                    run -> run.whole().all().latency(99),
+                    Math.log(100) / (1 - busy)));
         }
         for (int servers : new int[] {2, 4, 16, 64}) {
             for (double busy : new double[] {0.6, 0.85}) {
                 if (servers < 64 || busy > 0.8) {
-                    cases.add(
-                            wait(
-                                    "M/M/" + servers,
-                                    servers,
-                                    busy,
-                                    "exponential 1s",
-                                    Queueing.waitMMc(busy * servers, 1, servers)));
+                    cases.add(wait(
+                            "M/M/" + servers,
+                            servers,
+                            busy,
+                            "exponential 1s",
+                            Queueing.waitMMc(busy * servers, 1, servers)));
                 }
             }
         }
@@ -60,13 +58,7 @@ class TheoryTest {
         cases.add(wait("M/D/1", 1, 0.5, "constant 1s", Queueing.waitMG1(0.5, 1, 0)));
         cases.add(wait("M/D/1", 1, 0.8, "constant 1s", Queueing.waitMG1(0.8, 1, 0)));
         cases.add(wait("M/E3/1", 1, 0.7, "erlang 3 1s", Queueing.waitMG1(0.7, 1, 1 / 3.0)));
-        cases.add(
-                wait(
-                        "M/G/1, lognormal",
-                        1,
-                        0.6,
-                        "lognormal 1s 0.8",
-                        Queueing.waitMG1(0.6, 1, Math.expm1(0.64))));
+        cases.add(wait("M/G/1, lognormal", 1, 0.6, "lognormal 1s 0.8", Queueing.waitMG1(0.6, 1, Math.expm1(0.64))));
         cases.add(wait("M/H2/1", 1, 0.6, "hyperexponential 1s 4", Queueing.waitMG1(0.6, 1, 4)));
         cases.addAll(networks());
         for (int calls : new int[] {2, 10, 100}) {
@@ -91,26 +83,23 @@ class TheoryTest {
             String name = "M/M/%d/%d, busy %s".formatted(servers, servers + queue, numbers[1]);
             String design = one(servers, numbers[1], "exponential 1s", ", queue: " + queue);
             cases.add(new Case(name + ": wait", design, api(), theory.meanWait()));
-            cases.add(
-                    new Case(
-                            name + ": rejected",
-                            design,
-                            run -> run.whole().component("api").rejectedShare(),
-                            theory.rejected()));
+            cases.add(new Case(
+                    name + ": rejected",
+                    design,
+                    run -> run.whole().component("api").rejectedShare(),
+                    theory.rejected()));
         }
         // Erlang B doesn't depend on the distribution.
-        cases.add(
-                new Case(
-                        "M/G/5/5: rejected",
-                        one(5, 0.8, "lognormal 1s 1", ", queue: 0"),
-                        run -> run.whole().component("api").rejectedShare(),
-                        Queueing.erlangB(4, 5)));
+        cases.add(new Case(
+                "M/G/5/5: rejected",
+                one(5, 0.8, "lognormal 1s 1", ", queue: 0"),
+                run -> run.whole().component("api").rejectedShare(),
+                Queueing.erlangB(4, 5)));
         return cases;
     }
 
     private static List<Case> networks() {
-        String jackson =
-                """
+        String jackson = """
                 load: {rate: 0.5/s}
                 run: {warmup: 2000s, duration: 600000s}
                 entry: a
@@ -156,8 +145,7 @@ class TheoryTest {
                 components:
                   a: {servers: 1, service: exponential 1s, calls: [{to: b}]}
                   b: {servers: 1, service: exponential 700ms}
-                """
-                        .formatted(users),
+                """.formatted(users),
                 run -> run.whole().all().meanLatency(),
                 latency);
     }
@@ -175,8 +163,7 @@ class TheoryTest {
                     service: constant 0s
                     calls: [{to: shard, times: %d, parallel: true}]
                   shard: {servers: 100000, service: exponential 1s}
-                """
-                        .formatted(20_000 / (calls + 9), calls),
+                """.formatted(20_000 / (calls + 9), calls),
                 run -> run.whole().all().latency(100 * share),
                 -Math.log(1 - Math.pow(share, 1.0 / calls)));
     }
@@ -207,8 +194,7 @@ class TheoryTest {
                     skew: %s
                     misses: [{to: db}]
                   db: {servers: 1000, service: constant 1s}
-                """
-                        .formatted(keys, capacity, skew),
+                """.formatted(keys, capacity, skew),
                 run -> run.whole().all().meanLatency(),
                 1 - hits(popularity, capacity, 0, 0, 1));
     }
@@ -218,21 +204,19 @@ class TheoryTest {
     ///
     /// @param used a bit for each key that is in the cache so far
     /// @param usedShare how popular they are together
-    private static double hits(
-            double[] popularity, int left, int used, double usedShare, double chance) {
+    private static double hits(double[] popularity, int left, int used, double usedShare, double chance) {
         if (left == 0) {
             return chance * usedShare;
         }
         double sum = 0;
         for (int i = 0; i < popularity.length; i++) {
             if ((used >> i & 1) == 0) {
-                sum +=
-                        hits(
-                                popularity,
-                                left - 1,
-                                used | 1 << i,
-                                usedShare + popularity[i],
-                                chance * popularity[i] / (1 - usedShare));
+                sum += hits(
+                        popularity,
+                        left - 1,
+                        used | 1 << i,
+                        usedShare + popularity[i],
+                        chance * popularity[i] / (1 - usedShare));
             }
         }
         return sum;
@@ -258,8 +242,7 @@ class TheoryTest {
         entry: api
         components:
           api: {servers: %d, service: %s%s}
-        """
-                .formatted(
+        """.formatted(
                         busy * servers,
                         REQUESTS / 100 / servers,
                         (busy > 0.85 && busy < 1 ? 4 : 1) * REQUESTS / servers,
@@ -274,8 +257,7 @@ class TheoryTest {
         Estimate measured = each.measured.apply(Simulation.run(Designs.read(each.design)));
         assertThat(each.theory).isBetween(measured.low(), measured.high());
         // Relative to a service time, because waits can be arbitrarily short.
-        assertThat(measured.high() - measured.low())
-                .isLessThan(2 * NARROW * Math.max(1, each.theory));
+        assertThat(measured.high() - measured.low()).isLessThan(2 * NARROW * Math.max(1, each.theory));
     }
 
     /// Of 200 intervals, 2 should miss the truth. More than 9 would be bad luck once in 25,000
@@ -285,16 +267,12 @@ class TheoryTest {
     void intervalsMissTheTruthAsRarelyAsTheySay() {
         int missed = 0;
         for (int seed = 1; seed <= 200; seed++) {
-            Run run =
-                    Simulation.run(
-                            Designs.read(
-                                    """
+            Run run = Simulation.run(Designs.read("""
                                     load: {rate: 0.7/s}
                                     run: {warmup: 100s, duration: 20000s, seed: %d}
                                     entry: api
                                     components: {api: {servers: 1, service: exponential 1s}}
-                                    """
-                                            .formatted(seed)));
+                                    """.formatted(seed)));
             if (!run.whole().all().meanLatency().contains(1 / 0.3)) {
                 missed++;
             }
@@ -313,8 +291,7 @@ class TheoryTest {
 
     @Test
     void formulasAppearOnlyWhereTheyHold() {
-        String design =
-                """
+        String design = """
                 load: {rate: 900/s}
                 entry: api
                 components:
@@ -323,23 +300,19 @@ class TheoryTest {
                   db: {servers: 4, service: lognormal 25ms 1.0}
                 """;
         assertThat(Theory.of(Designs.read(design)))
-                .hasEntrySatisfying(
-                        "api",
-                        found -> {
-                            assertThat(found.model()).isEqualTo("M/M/10");
-                            assertThat(found.meanWait())
-                                    .isCloseTo(Queueing.waitMMc(900, 0.01, 10), within(1e-9));
-                        })
+                .hasEntrySatisfying("api", found -> {
+                    assertThat(found.model()).isEqualTo("M/M/10");
+                    assertThat(found.meanWait()).isCloseTo(Queueing.waitMMc(900, 0.01, 10), within(1e-9));
+                })
                 .hasEntrySatisfying("cache", found -> assertThat(found.model()).isEqualTo("M/D/1"))
                 .doesNotContainKey("db");
         assertThat(Theory.of(Designs.read(design.replace("900/s", "900/s, timeout: 1s"))))
                 .isEmpty();
         assertThat(Theory.of(Designs.read(design.replace("900/s", "900/s, arrivals: constant"))))
                 .isEmpty();
-        assertThat(
-                        Stream.of(Theory.of(Designs.read(design.replace("900/s", "1100/s"))))
-                                .flatMap(all -> all.values().stream())
-                                .map(Expected::model))
+        assertThat(Stream.of(Theory.of(Designs.read(design.replace("900/s", "1100/s"))))
+                        .flatMap(all -> all.values().stream())
+                        .map(Expected::model))
                 .containsExactly("M/M/10/1010");
     }
 }

@@ -8,8 +8,7 @@ import onsite.workshop.language.Toolchain;
 /// @param sandbox such as `bubblewrap+cgroup1`
 /// @param isolates whether strangers' code may be run
 /// @param warnings a sentence for everything that is weaker than it could be
-public record Environment(
-        String sandbox, boolean isolates, List<Toolchain> toolchains, List<String> warnings) {
+public record Environment(String sandbox, boolean isolates, List<Toolchain> toolchains, List<String> warnings) {
     public Environment {
         toolchains = List.copyOf(toolchains);
         warnings = List.copyOf(warnings);

@@ -31,10 +31,7 @@ public final class FairQueue<T> implements WorkQueue<T> {
     @Override
     public synchronized Optional<T> next() {
         Optional<Waiting<T>> next =
-                all.stream()
-                        .min(
-                                Comparator.comparingLong(
-                                        each -> turns.getOrDefault(each.owner(), 0L)));
+                all.stream().min(Comparator.comparingLong(each -> turns.getOrDefault(each.owner(), 0L)));
         next.ifPresent(this::take);
         return next.map(Waiting::work);
     }

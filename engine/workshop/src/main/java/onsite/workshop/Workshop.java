@@ -52,15 +52,10 @@ public final class Workshop implements AutoCloseable {
     private final GoSupport go;
     private final Workplace.Tools tools;
     private final Workers verdicts;
-    private final ExecutorService warming =
-            Executors.newThreadPerTaskExecutor(
-                    Thread.ofPlatform().daemon().name("warming-", 1).factory());
+    private final ExecutorService warming = Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("warming-", 1).factory());
 
-    private Workshop(
-            WorkshopSettings settings,
-            Sandbox sandbox,
-            SharedLibraries libraries,
-            List<String> warnings)
+    private Workshop(WorkshopSettings settings, Sandbox sandbox, SharedLibraries libraries, List<String> warnings)
             throws IOException {
         this.cache = settings.cacheDir();
         this.sandbox = sandbox;
@@ -69,20 +64,18 @@ public final class Workshop implements AutoCloseable {
         int warm = settings.only().isPresent() ? 0 : settings.workers();
         this.jdk = new JavaToolchain(sandbox, libraries, toolchains);
         jdk.train();
-        this.compiler =
-                new CompileWorkers(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
+        this.compiler = new CompileWorkers(jdk, settings.only().isPresent() ? 1 : 2, settings.onePerson());
         this.java = new JavaSupport(jdk, compiler, warm);
         this.python = new PythonSupport(sandbox, libraries, toolchains, warm);
         this.go = new GoSupport(sandbox, libraries, toolchains, cache, settings.go());
-        this.tools =
-                new Workplace.Tools(
-                        new StandardLanguages(jdk, compiler, python, go, sandbox, libraries, cache),
-                        new StandardRunner(sandbox, libraries),
-                        sandbox,
-                        cache,
-                        toolchains,
-                        new Workers(PATIENT * settings.workers(), new FairQueue<>()),
-                        new Workers(settings.workers(), new FairQueue<>()));
+        this.tools = new Workplace.Tools(
+                new StandardLanguages(jdk, compiler, python, go, sandbox, libraries, cache),
+                new StandardRunner(sandbox, libraries),
+                sandbox,
+                cache,
+                toolchains,
+                new Workers(PATIENT * settings.workers(), new FairQueue<>()),
+                new Workers(settings.workers(), new FairQueue<>()));
         this.verdicts = new Workers(settings.workers(), new FairQueue<>());
     }
 
@@ -194,8 +187,7 @@ public final class Workshop implements AutoCloseable {
                                 List.copyOf(warnings).stream(),
                                 Stream.of(cache, tools.toolchains())
                                         .distinct()
-                                        .flatMap(folder ->
-                                                MachineTrouble.foreseenIn(folder).stream()))
+                                        .flatMap(folder -> MachineTrouble.foreseenIn(folder).stream()))
                         .toList());
     }
 

@@ -13,12 +13,7 @@ import onsite.exercise.Language;
 /// @param go the Go to use, its folder or its program; the newest that is found if none is named
 /// @param onePerson whether all code is the same person's, so that a compiler may keep its state
 public record WorkshopSettings(
-        Path cacheDir,
-        Path toolchains,
-        int workers,
-        Optional<Language> only,
-        Optional<Path> go,
-        boolean onePerson) {
+        Path cacheDir, Path toolchains, int workers, Optional<Language> only, Optional<Path> go, boolean onePerson) {
     public WorkshopSettings {
         if (workers < 1) {
             throw new IllegalArgumentException("a judge needs at least one worker, not " + workers);

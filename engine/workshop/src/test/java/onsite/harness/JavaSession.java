@@ -24,8 +24,7 @@ final class JavaSession {
 
     /// @param steps each a test's JSON, or `heap LOOKS JSON`, or a [#succession]
     /// @return the kind and payload of each answer, `ok [1,2]`
-    static List<String> answers(String signature, Map<String, String> files, String... steps)
-            throws IOException {
+    static List<String> answers(String signature, Map<String, String> files, String... steps) throws IOException {
         Signature parsed = lines((signature + "\n").getBytes(UTF_8)).requireSignature();
         var encoder = new InputEncoder();
         var script = new ByteArrayOutputStream();

@@ -31,10 +31,8 @@ class RunSessionTest {
     class RoundTripsAndCopies {
         @Test
         void theSecondMethodOfARoundTripOnlyGetsTheResultOfTheFirst() throws IOException {
-            String signature =
-                    "function\ndecode(text: string) -> list<string>\nencode(words: list<string>) -> string";
-            String source =
-                    """
+            String signature = "function\ndecode(text: string) -> list<string>\nencode(words: list<string>) -> string";
+            String source = """
                     class Codec {
                         static String kept = "nothing";
                         String encode(java.util.List<String> words) {
@@ -53,24 +51,18 @@ class RunSessionTest {
         void aCopyHasItsOwnNodesAndLeavesTheOriginalAlone() throws IOException {
             String signature = "function\ncopy of x\nf(x: RandomNode) -> RandomNode";
             String copying = "if (x == null) return null; var copy = new RandomNode(x.val); ";
-            Map<String, String> answers =
-                    Map.of(
-                            "return x;",
-                            "wrong the answer is no copy: it contains the original node with value 7",
-                            copying + "copy.random = x.random; return copy;",
-                            "wrong the answer is no copy: it contains the original node with value 7",
-                            copying + "x.val++; copy.random = copy; return copy;",
-                            "wrong the original has changed, and has to stay as it was",
-                            copying + "copy.random = copy; return copy;",
-                            "ok [[7,0]]");
+            Map<String, String> answers = Map.of(
+                    "return x;",
+                    "wrong the answer is no copy: it contains the original node with value 7",
+                    copying + "copy.random = x.random; return copy;",
+                    "wrong the answer is no copy: it contains the original node with value 7",
+                    copying + "x.val++; copy.random = copy; return copy;",
+                    "wrong the original has changed, and has to stay as it was",
+                    copying + "copy.random = copy; return copy;",
+                    "ok [[7,0]]");
             for (var each : answers.entrySet()) {
-                String source =
-                        "class Solution { RandomNode f(RandomNode x) { " + each.getKey() + "} }";
-                assertThat(
-                                answers(
-                                        signature,
-                                        Map.of("RandomNode.java", RANDOM_NODE, "S.java", source),
-                                        "[[[7,0]]]"))
+                String source = "class Solution { RandomNode f(RandomNode x) { " + each.getKey() + "} }";
+                assertThat(answers(signature, Map.of("RandomNode.java", RANDOM_NODE, "S.java", source), "[[[7,0]]]"))
                         .containsExactly(each.getValue());
             }
         }
@@ -93,8 +85,7 @@ class RunSessionTest {
         @Test
         void whatIsAllocatedIsCountedToTheByte() throws IOException {
             String source = "class Solution { int f(int n) { return new int[n].length; } }";
-            List<String> answers =
-                    function("f(n: int) -> int", source, "heap 0 [1]", "heap 0 [1000000]", "[3]");
+            List<String> answers = function("f(n: int) -> int", source, "heap 0 [1]", "heap 0 [1000000]", "[3]");
 
             assertThat(answers.getLast()).isEqualTo("ok 3");
             HeapScale.Weight weight = weight(answers.get(1));
@@ -104,8 +95,7 @@ class RunSessionTest {
 
         @Test
         void whatIsGivenBackIsNotLive() throws IOException {
-            String source =
-                    """
+            String source = """
                     class Solution {
                         int f(int n) {
                             int[] kept = new int[n];
@@ -119,8 +109,8 @@ class RunSessionTest {
                         }
                     }
                     """;
-            HeapScale.Weight weight =
-                    weight(function("f(n: int) -> int", source, "heap 3 [2000000]").getFirst());
+            HeapScale.Weight weight = weight(
+                    function("f(n: int) -> int", source, "heap 3 [2000000]").getFirst());
 
             assertThat(weight.allocated()).isGreaterThan(160_000_000);
             assertThat(weight.live()).isLessThan(40_000_000);
@@ -128,19 +118,17 @@ class RunSessionTest {
 
         @Test
         void whatAClassKeepsIsWeighedWithItsCalls() throws IOException {
-            String source =
-                    """
+            String source = """
                     class Box {
                         private final int[] kept;
                         Box(int n) { kept = new int[n]; }
                         int get(int i) { return kept[i]; }
                     }
                     """;
-            List<String> answers =
-                    answers(
-                            "class\nBox\nn: int\n1\nget(i: int) -> int",
-                            Map.of("Box.java", source),
-                            "heap 0 [[1000000],[\"get\",5]]");
+            List<String> answers = answers(
+                    "class\nBox\nn: int\n1\nget(i: int) -> int",
+                    Map.of("Box.java", source),
+                    "heap 0 [[1000000],[\"get\",5]]");
 
             assertThat(weight(answers.getFirst()).allocated()).isGreaterThan(4_000_000);
         }
@@ -159,56 +147,43 @@ class RunSessionTest {
     class Answers {
         @Test
         void everyTypeOfAFunctionSurvivesTheWay() throws IOException {
-            String source =
-                    """
+            String source = """
                     class Solution {
                         String f(int a, long b, double c, boolean d, String e, int[][] g, java.util.List<String> h) {
                             return a + "|" + b + "|" + c + "|" + d + "|" + e + "|" + g[1][0] + "|" + h;
                         }
                     }
                     """;
-            assertThat(
-                            function(
-                                    "f(a: int, b: long, c: double, d: boolean, e: string, g: int[][], h: list<string>) -> string",
-                                    source,
-                                    "[-1,5000000000,2.5,true,\"x\\n\",[[],[7]],[\"p\",\"q\"]]"))
+            assertThat(function(
+                            "f(a: int, b: long, c: double, d: boolean, e: string, g: int[][], h: list<string>) -> string",
+                            source,
+                            "[-1,5000000000,2.5,true,\"x\\n\",[[],[7]],[\"p\",\"q\"]]"))
                     .containsExactly("ok \"-1|5000000000|2.5|true|x\\n|7|[p, q]\"");
         }
 
         @Test
         void eachTestMeetsAFreshObject() throws IOException {
-            assertThat(
-                            function(
-                                    "f() -> int",
-                                    "class Solution { int n; int f() { return ++n; } }",
-                                    "[]",
-                                    "[]"))
+            assertThat(function("f() -> int", "class Solution { int n; int f() { return ++n; } }", "[]", "[]"))
                     .containsExactly("ok 1", "ok 1");
         }
 
         @Test
         void answerInAnArgumentIsReadAfterTheCall() throws IOException {
-            Map<String, String> reverses =
-                    Map.of(
-                            "Solution.java",
-                            "class Solution { void f(int[] a) { int t = a[0]; a[0] = a[1]; a[1] = t; } }");
-            assertThat(answers("function\na\nf(a: int[])", reverses, "[[1,2]]"))
-                    .containsExactly("ok [2,1]");
+            Map<String, String> reverses = Map.of(
+                    "Solution.java", "class Solution { void f(int[] a) { int t = a[0]; a[0] = a[1]; a[1] = t; } }");
+            assertThat(answers("function\na\nf(a: int[])", reverses, "[[1,2]]")).containsExactly("ok [2,1]");
         }
 
         @Test
         void prefixIsCutToWhatWasReturned() throws IOException {
             Map<String, String> files =
-                    Map.of(
-                            "Solution.java",
-                            "class Solution { int f(int[] a, int k) { return k; } }");
-            assertThat(
-                            answers(
-                                    "function\na[:return]\nf(a: int[], k: int) -> int",
-                                    files,
-                                    "[[1,2,3],2]",
-                                    "[[1],2]",
-                                    "[[1],-1]"))
+                    Map.of("Solution.java", "class Solution { int f(int[] a, int k) { return k; } }");
+            assertThat(answers(
+                            "function\na[:return]\nf(a: int[], k: int) -> int",
+                            files,
+                            "[[1,2,3],2]",
+                            "[[1],2]",
+                            "[[1],-1]"))
                     .containsExactly(
                             "ok [1,2]",
                             "wrong it returned 2, but a has 1 elements",
@@ -217,33 +192,26 @@ class RunSessionTest {
 
         @Test
         void classLivesThroughItsCalls() throws IOException {
-            Map<String, String> files =
-                    Map.of(
-                            "Counter.java",
-                            "class Counter { int n; Counter(int s) { n = s; } void add(int d) { n += d; } int get() { return n; } }");
-            assertThat(
-                            answers(
-                                    "class\nCounter\nstart: int\n2\nadd(d: int)\nget() -> int",
-                                    files,
-                                    "[[5],[\"add\",2],[\"get\"]]"))
+            Map<String, String> files = Map.of(
+                    "Counter.java",
+                    "class Counter { int n; Counter(int s) { n = s; } void add(int d) { n += d; } int get() { return n; } }");
+            assertThat(answers(
+                            "class\nCounter\nstart: int\n2\nadd(d: int)\nget() -> int",
+                            files,
+                            "[[5],[\"add\",2],[\"get\"]]"))
                     .containsExactly("ok [null,7]");
         }
 
         @Test
         void nullAnswerIsNull() throws IOException {
-            assertThat(
-                            function(
-                                    "f() -> int[]",
-                                    "class Solution { int[] f() { return null; } }",
-                                    "[]"))
+            assertThat(function("f() -> int[]", "class Solution { int[] f() { return null; } }", "[]"))
                     .containsExactly("ok null");
         }
     }
 
     @Nested
     class Nodes {
-        private List<String> linked(String type, String node, String body, String... tests)
-                throws IOException {
+        private List<String> linked(String type, String node, String body, String... tests) throws IOException {
             return answers(
                     "function\nreturn\nf(x: " + type + ") -> " + type,
                     Map.of(
@@ -256,27 +224,19 @@ class RunSessionTest {
 
         @Test
         void listsComeBackAsTheyWent() throws IOException {
-            assertThat(
-                            linked(
-                                    "ListNode",
-                                    LIST_NODE,
-                                    "return x;",
-                                    "[[]]",
-                                    "[[1,2]]",
-                                    "[{\"values\":[1,2,3],\"cycle\":1}]"))
+            assertThat(linked(
+                            "ListNode",
+                            LIST_NODE,
+                            "return x;",
+                            "[[]]",
+                            "[[1,2]]",
+                            "[{\"values\":[1,2,3],\"cycle\":1}]"))
                     .containsExactly("ok []", "ok [1,2]", "ok {\"values\":[1,2,3],\"cycle\":1}");
         }
 
         @Test
         void treesComeBackAsTheyWent() throws IOException {
-            assertThat(
-                            linked(
-                                    "TreeNode",
-                                    TREE_NODE,
-                                    "return x;",
-                                    "[[]]",
-                                    "[[1,null,2,3]]",
-                                    "[[1,2,3,null,null,4]]"))
+            assertThat(linked("TreeNode", TREE_NODE, "return x;", "[[]]", "[[1,null,2,3]]", "[[1,2,3,null,null,4]]"))
                     .containsExactly("ok []", "ok [1,null,2,3]", "ok [1,2,3,null,null,4]");
         }
 
@@ -288,13 +248,7 @@ class RunSessionTest {
 
         @Test
         void listsWithRandomLinksComeBackAsTheyWent() throws IOException {
-            assertThat(
-                            linked(
-                                    "RandomNode",
-                                    RANDOM_NODE,
-                                    "return x;",
-                                    "[[]]",
-                                    "[[[7,1],[7,null],[-2,0]]]"))
+            assertThat(linked("RandomNode", RANDOM_NODE, "return x;", "[[]]", "[[[7,1],[7,null],[-2,0]]]"))
                     .containsExactly("ok []", "ok [[7,1],[7,null],[-2,0]]");
         }
 
@@ -302,16 +256,15 @@ class RunSessionTest {
         void aCycleIsFoundWhereverItBegins() throws IOException {
             for (int length = 1; length <= 9; length++) {
                 for (int entry = 0; entry < length; entry++) {
-                    String list =
-                            "{\"values\":"
-                                    + IntStream.range(0, length)
-                                            .boxed()
-                                            .toList()
-                                            .toString()
-                                            .replace(" ", "")
-                                    + ",\"cycle\":"
-                                    + entry
-                                    + "}";
+                    String list = "{\"values\":"
+                            + IntStream.range(0, length)
+                                    .boxed()
+                                    .toList()
+                                    .toString()
+                                    .replace(" ", "")
+                            + ",\"cycle\":"
+                            + entry
+                            + "}";
                     assertThat(linked("ListNode", LIST_NODE, "return x;", "[" + list + "]"))
                             .containsExactly("ok " + list);
                 }
@@ -321,8 +274,7 @@ class RunSessionTest {
         @Test
         void nodesWithPrivateFieldsOrAnEnclosingObjectWork() throws IOException {
             for (String kind : List.of("static", "private static", "")) {
-                String source =
-                        """
+                String source = """
                         class Solution {
                             %s class ListNode {
                                 private int val;
@@ -331,8 +283,7 @@ class RunSessionTest {
                             }
                             ListNode f(ListNode x) { return x.next; }
                         }
-                        """
-                                .formatted(kind);
+                        """.formatted(kind);
                 assertThat(function("f(x: ListNode) -> ListNode", source, "[[1,2,3]]"))
                         .containsExactly("ok [2,3]");
             }
@@ -350,8 +301,7 @@ class RunSessionTest {
         @Test
         void treeWithALoopIsNoTree() throws IOException {
             assertThat(linked("TreeNode", TREE_NODE, "x.left = x; return x;", "[[7]]"))
-                    .containsExactly(
-                            "wrong the answer is no tree: the node with value 7 can be reached in two ways");
+                    .containsExactly("wrong the answer is no tree: the node with value 7 can be reached in two ways");
         }
     }
 
@@ -361,11 +311,10 @@ class RunSessionTest {
         void aFailedCallNamesTheLineOfTheSubmission() throws IOException {
             String source =
                     "class Box {\n  Box() {}\n  private void open() {}\n  int take(int i) { int[] none = {}; return none[i]; }\n}\n";
-            List<String> answers =
-                    answers(
-                            "class\nBox\n\n2\nopen() -> void\ntake(i: int) -> int",
-                            Map.of("Solution.java", source),
-                            "[[],[\"open\"],[\"take\",7]]");
+            List<String> answers = answers(
+                    "class\nBox\n\n2\nopen() -> void\ntake(i: int) -> int",
+                    Map.of("Solution.java", source),
+                    "[[],[\"open\"],[\"take\",7]]");
 
             assertThat(answers).singleElement().asString().startsWith("error ");
             assertThat(answers.getFirst()).contains("\"line\":4}");
@@ -376,12 +325,9 @@ class RunSessionTest {
             String source = "class Solution {\n  int f(int a) {\n    return 1 / a;\n  }\n}\n";
             assertThat(function("f(a: int) -> int", source, "[0]", "[1]"))
                     .satisfiesExactly(
-                            first ->
-                                    assertThat(first)
-                                            .startsWith("error ")
-                                            .contains(
-                                                    "\"type\":\"java.lang.ArithmeticException\"",
-                                                    "\"line\":3"),
+                            first -> assertThat(first)
+                                    .startsWith("error ")
+                                    .contains("\"type\":\"java.lang.ArithmeticException\"", "\"line\":3"),
                             second -> assertThat(second).isEqualTo("ok 1"));
         }
 
@@ -390,28 +336,19 @@ class RunSessionTest {
             String problem = "entry " + Judgement.MISFIT;
             assertThat(function("f(a: int) -> int", "class Other {}", "[1]"))
                     .containsExactly(problem + "add int f(int a) to class Other");
-            assertThat(
-                            function(
-                                    "f(a: int) -> int",
-                                    "class Solution { int f(String a) { return 0; } }",
-                                    "[1]"))
+            assertThat(function("f(a: int) -> int", "class Solution { int f(String a) { return 0; } }", "[1]"))
                     .containsExactly(problem + "change int f(String) to int f(int a)");
-            assertThat(
-                            function(
-                                    "f() -> int",
-                                    "class Solution { boolean f() { return true; } }",
-                                    "[]"))
+            assertThat(function("f() -> int", "class Solution { boolean f() { return true; } }", "[]"))
                     .containsExactly(problem + "change boolean f() to int f()");
         }
 
         @Test
         void aTypeThatHoldsEveryValueWillDo() throws IOException {
-            assertThat(
-                            function(
-                                    "f(a: int, b: list<int>, c: string[]) -> int[]",
-                                    "class Solution { List<Long> f(long a, int[] b, char[][] c) {"
-                                            + " return List.of(a, (long) b[0], (long) c[1].length); } }",
-                                    "[4,[5],[\"a\",\"bcd\"]]"))
+            assertThat(function(
+                            "f(a: int, b: list<int>, c: string[]) -> int[]",
+                            "class Solution { List<Long> f(long a, int[] b, char[][] c) {"
+                                    + " return List.of(a, (long) b[0], (long) c[1].length); } }",
+                            "[4,[5],[\"a\",\"bcd\"]]"))
                     .containsExactly("ok [4,5,3]");
         }
 
@@ -430,8 +367,7 @@ class RunSessionTest {
 
     @Test
     void packageMainAndClassesNamedLikeOursDoNotConfuse() throws IOException {
-        String source =
-                """
+        String source = """
                 package interview.day1;
                 public class Solution {
                     interface RunSession {}

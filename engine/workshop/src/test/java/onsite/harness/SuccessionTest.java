@@ -9,40 +9,36 @@ import org.junit.jupiter.api.Test;
 
 /// One program after another in the same session.
 class SuccessionTest {
-    private static final String COUNTS =
-            "class Solution { static int n; int f() { return n += STEP; } }";
+    private static final String COUNTS = "class Solution { static int n; int f() { return n += STEP; } }";
 
     @Test
     void anotherProgramAnswersFromThereOnAndMeetsNoStateOfTheFirst() throws IOException {
-        assertThat(
-                        function(
-                                "f() -> int",
-                                COUNTS.replace("STEP", "1"),
-                                "[]",
-                                "[]",
-                                succession(COUNTS.replace("STEP", "10")),
-                                "[]",
-                                "[]"))
+        assertThat(function(
+                        "f() -> int",
+                        COUNTS.replace("STEP", "1"),
+                        "[]",
+                        "[]",
+                        succession(COUNTS.replace("STEP", "10")),
+                        "[]",
+                        "[]"))
                 .containsExactly("ok 1", "ok 2", "ok 10", "ok 20");
     }
 
     @Test
     void whatWasThrownIsForgotten() throws IOException {
-        assertThat(
-                        function(
-                                "f() -> int",
-                                "class Solution { int f() { return 1 / (int) 0L; } }",
-                                "[]",
-                                succession("class Solution { int f() { return 4; } }"),
-                                "[]"))
+        assertThat(function(
+                        "f() -> int",
+                        "class Solution { int f() { return 1 / (int) 0L; } }",
+                        "[]",
+                        succession("class Solution { int f() { return 4; } }"),
+                        "[]"))
                 .last()
                 .isEqualTo("ok 4");
     }
 
     @Test
     void noProgramFollowsOneThatLeavesAThread() throws IOException {
-        String leaves =
-                """
+        String leaves = """
                 class Solution {
                     static final Object LOCK = new Object();
                     int f() {
@@ -61,13 +57,7 @@ class SuccessionTest {
                     }
                 }
                 """;
-        assertThat(
-                        function(
-                                "f() -> int",
-                                leaves,
-                                "[]",
-                                succession("class Solution { int f() { return 4; } }"),
-                                "[]"))
+        assertThat(function("f() -> int", leaves, "[]", succession("class Solution { int f() { return 4; } }"), "[]"))
                 .containsExactly("ok 1");
     }
 }

@@ -19,16 +19,14 @@ class WorkersTest {
     /// Returns when it waits.
     private Thread waiting(String owner) throws InterruptedException {
         var waits = new CountDownLatch(1);
-        Thread thread =
-                Thread.ofPlatform()
-                        .start(() -> {
-                            try {
-                                workers.take(owner, ahead -> waits.countDown());
-                                served.add(owner);
-                            } catch (InterruptedException e) {
-                                served.add(owner + " gave up");
-                            }
-                        });
+        Thread thread = Thread.ofPlatform().start(() -> {
+            try {
+                workers.take(owner, ahead -> waits.countDown());
+                served.add(owner);
+            } catch (InterruptedException e) {
+                served.add(owner + " gave up");
+            }
+        });
         waits.await();
         return thread;
     }
@@ -63,10 +61,9 @@ class WorkersTest {
     @Test
     void whoCantBeToldHowManyGoFirstHoldsNobodyUp() throws Exception {
         workers.take("Ana", ahead -> {});
-        IntConsumer gone =
-                ahead -> {
-                    throw new IllegalStateException("Ben has left");
-                };
+        IntConsumer gone = ahead -> {
+            throw new IllegalStateException("Ben has left");
+        };
         assertThatThrownBy(() -> workers.take("Ben", gone)).hasMessage("Ben has left");
 
         workers.leave();
@@ -77,14 +74,13 @@ class WorkersTest {
     void preparationsWaitUntilAWorkerIsIdle() throws Exception {
         workers.take("Ana", ahead -> {});
         waiting("Ben");
-        var idle =
-                CompletableFuture.runAsync(() -> {
-                    try {
-                        workers.awaitIdle();
-                    } catch (InterruptedException e) {
-                        throw new IllegalStateException(e);
-                    }
-                });
+        var idle = CompletableFuture.runAsync(() -> {
+            try {
+                workers.awaitIdle();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        });
 
         workers.leave();
         assertThat(served.take()).isEqualTo("Ben");

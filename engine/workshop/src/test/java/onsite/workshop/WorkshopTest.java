@@ -20,41 +20,38 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("slow")
 class WorkshopTest {
-    private static final Judgement VERDICT =
-            new Judgement(
-                    Verdict.ACCEPTED,
-                    ExerciseId.of("two-sum"),
-                    Language.PYTHON,
-                    1,
-                    1,
-                    Optional.empty(),
-                    List.of(),
-                    List.of(),
-                    Optional.empty(),
-                    Judgement.Timings.NONE,
-                    0,
-                    "");
+    private static final Judgement VERDICT = new Judgement(
+            Verdict.ACCEPTED,
+            ExerciseId.of("two-sum"),
+            Language.PYTHON,
+            1,
+            1,
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Judgement.Timings.NONE,
+            0,
+            "");
 
-    @TempDir private Path cache;
+    @TempDir
+    private Path cache;
 
     private Workshop open() throws Exception {
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
         return Workshop.open(
-                new WorkshopSettings(cache, 1)
-                        .withToolchains(toolchains)
-                        .forOneIn(Language.PYTHON));
+                new WorkshopSettings(cache, 1).withToolchains(toolchains).forOneIn(Language.PYTHON));
     }
 
     @Test
     void slowExercisesAndExplanationsHoldUpNoVerdict() throws Exception {
         var announced = new ArrayList<Judgement>();
-        var waiting =
-                new Progress() {
-                    @Override
-                    public void explaining(Judgement verdict) {
-                        announced.add(verdict);
-                    }
-                };
+        var waiting = new Progress() {
+            @Override
+            public void explaining(Judgement verdict) {
+                announced.add(verdict);
+            }
+        };
         try (Workshop workshop = open();
                 Workplace slow = workshop.enter(Progress.NONE)) {
             slow.stepAside();

@@ -34,24 +34,20 @@ public final class Chat {
         var clock = Clock.systemUTC();
         var database = instance.database();
         var store = new MessageStore(database, clock);
-        var others =
-                instance.real()
-                        ? new RedisBroadcast(instance.engine(Engine.REDIS), instance.space())
-                        : new UdpBroadcast(instance.ports(), instance.port());
+        var others = instance.real()
+                ? new RedisBroadcast(instance.engine(Engine.REDIS), instance.space())
+                : new UdpBroadcast(instance.ports(), instance.port());
         var switchboard = new Switchboard(store, others, clock);
         var chat = new Chat(store, switchboard);
         String page = SystemGuide.source("onsite.systems.chat.phones.html").orElseThrow();
 
-        var server =
-                JsonServer.start(
-                        instance.port(),
-                        routes -> {
-                            routes.get("/", http -> http.html(page));
-                            routes.post("/conversations", chat::create);
-                            routes.get("/conversations/{id}", chat::describe);
-                            routes.wsBeforeUpgrade("/chat", chat::prepare);
-                            routes.ws("/chat", chat::talk);
-                        });
+        var server = JsonServer.start(instance.port(), routes -> {
+            routes.get("/", http -> http.html(page));
+            routes.post("/conversations", chat::create);
+            routes.get("/conversations/{id}", chat::describe);
+            routes.wsBeforeUpgrade("/chat", chat::prepare);
+            routes.ws("/chat", chat::talk);
+        });
 
         instance.run(
                 Map.of("slow", database::slowDown, "deaf", switchboard::deafen),
@@ -81,12 +77,11 @@ public final class Chat {
     private void talk(WsConfig socket) {
         socket.onConnect(client -> {
             client.enableAutomaticPings(); // otherwise, a quiet connection ends after 30 seconds
-            var connection =
-                    new Connection(
-                            Objects.requireNonNull(client.queryParam("user")),
-                            client.session,
-                            store,
-                            Objects.requireNonNull(client.attribute(LAST_SEQS)));
+            var connection = new Connection(
+                    Objects.requireNonNull(client.queryParam("user")),
+                    client.session,
+                    store,
+                    Objects.requireNonNull(client.attribute(LAST_SEQS)));
             client.attribute(CONNECTION, connection);
             switchboard.add(connection);
         });

@@ -51,8 +51,7 @@ public final class Clients implements Traffic {
 
     private String create(int port, List<String> members) throws IOException {
         try (var http = new Caller(port)) {
-            byte[] created =
-                    http.send("POST", "/conversations", Protocol.write(Map.of("members", members)));
+            byte[] created = http.send("POST", "/conversations", Protocol.write(Map.of("members", members)));
             return json.readTree(created).get("id").asText();
         }
     }

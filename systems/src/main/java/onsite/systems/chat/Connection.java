@@ -25,15 +25,14 @@ final class Connection {
     private final String user;
     private final Session socket;
     private final OrderedDelivery<Message> delivery;
-    private final ExecutorService thread =
-            new ThreadPoolExecutor(
-                    1,
-                    1,
-                    0,
-                    TimeUnit.SECONDS,
-                    new ArrayBlockingQueue<>(WAITING_MAX),
-                    Thread.ofVirtual().factory(),
-                    (_, _) -> close());
+    private final ExecutorService thread = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(WAITING_MAX),
+            Thread.ofVirtual().factory(),
+            (_, _) -> close());
     private volatile boolean turnedAway;
 
     /// @param lastSeqs of the user's conversations, read before the client knew that it's connected

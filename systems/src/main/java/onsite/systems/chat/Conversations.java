@@ -80,9 +80,8 @@ final class Conversations {
         } catch (IllegalArgumentException | BadRequestResponse e) {
             client.send(new Problem(String.valueOf(e.getMessage())));
         } catch (RuntimeException e) {
-            client.turnAway(
-                    new Problem(
-                            String.valueOf(Unavailable.in(e).orElseThrow(() -> e).getMessage())));
+            client.turnAway(new Problem(
+                    String.valueOf(Unavailable.in(e).orElseThrow(() -> e).getMessage())));
         }
     }
 

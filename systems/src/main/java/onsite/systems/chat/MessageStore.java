@@ -18,20 +18,12 @@ final class MessageStore {
     /// @param read the last message that they have read, or 0
     public record Member(String name, long delivered, long read) {}
 
-    private static final Sql.Row<Message> MESSAGE =
-            row ->
-                    new Message(
-                            row.getString("conversation"),
-                            row.getLong("seq"),
-                            row.getString("sender"),
-                            row.getString("text"));
+    private static final Sql.Row<Message> MESSAGE = row -> new Message(
+            row.getString("conversation"), row.getLong("seq"), row.getString("sender"), row.getString("text"));
 
-    private static final Sql NEXT_SEQ =
-            new Sql(
-                    "UPDATE conversations SET last_seq = last_seq + 1,"
-                            + " changed_at = ? WHERE id = ? RETURNING last_seq");
-    private static final Sql ADD =
-            new Sql("INSERT INTO messages VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING");
+    private static final Sql NEXT_SEQ = new Sql(
+            "UPDATE conversations SET last_seq = last_seq + 1," + " changed_at = ? WHERE id = ? RETURNING last_seq");
+    private static final Sql ADD = new Sql("INSERT INTO messages VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING");
 
     private final Database database;
     private final Clock clock;
@@ -40,9 +32,7 @@ final class MessageStore {
         this.database = database;
         this.clock = clock;
         database.jdbi().registerRowMapper(ConstructorMapper.factory(Member.class));
-        database.write(db ->
-                db.createScript(
-                                """
+        database.write(db -> db.createScript("""
                                 CREATE TABLE IF NOT EXISTS conversations (id TEXT PRIMARY KEY,
                                     last_seq BIGINT, changed_at BIGINT);
                                 CREATE INDEX IF NOT EXISTS changed ON conversations (changed_at);
@@ -53,8 +43,7 @@ final class MessageStore {
                                     sender TEXT, client_id TEXT, text TEXT,
                                     PRIMARY KEY (conversation, seq),
                                     UNIQUE (conversation, sender, client_id));
-                                """)
-                        .execute());
+                                """).execute());
     }
 
     void create(String conversation, List<String> members) {
@@ -68,13 +57,11 @@ final class MessageStore {
 
     /// In alphabetical order; empty if there is no such conversation.
     List<Member> members(String conversation) {
-        return database.read(db ->
-                db.select(
-                                "SELECT name, delivered, read FROM members WHERE conversation = ?"
-                                        + " ORDER BY name",
-                                conversation)
-                        .mapTo(Member.class)
-                        .list());
+        return database.read(db -> db.select(
+                        "SELECT name, delivered, read FROM members WHERE conversation = ?" + " ORDER BY name",
+                        conversation)
+                .mapTo(Member.class)
+                .list());
     }
 
     /// Gives the message the next number of its conversation. A repeated `clientId` returns the
@@ -84,19 +71,15 @@ final class MessageStore {
         return database.write(db -> {
             // This locks the conversation until we commit. So number 8 can't appear before 7, and
             // readers never see a gap that fills up later.
-            long seq =
-                    NEXT_SEQ.list(db, row -> row.getLong(1), clock.millis(), conversation)
-                            .getFirst();
+            long seq = NEXT_SEQ.list(db, row -> row.getLong(1), clock.millis(), conversation)
+                    .getFirst();
             int added = ADD.execute(db, conversation, seq, from, send.clientId(), send.text());
             if (added == 1) {
                 return new Message(conversation, seq, from, send.text());
             }
             // A retry. The client never heard that we had accepted the first one.
-            db.execute(
-                    "UPDATE conversations SET last_seq = last_seq - 1 WHERE id = ?", conversation);
-            return new Sql(
-                            "SELECT * FROM messages"
-                                    + " WHERE conversation = ? AND sender = ? AND client_id = ?")
+            db.execute("UPDATE conversations SET last_seq = last_seq - 1 WHERE id = ?", conversation);
+            return new Sql("SELECT * FROM messages" + " WHERE conversation = ? AND sender = ? AND client_id = ?")
                     .list(db, MESSAGE, conversation, from, send.clientId())
                     .getFirst();
         });
@@ -104,10 +87,8 @@ final class MessageStore {
 
     /// The first messages after number `after`, up to number `last`, in order.
     List<Message> messages(String conversation, long after, long last, int limit) {
-        var query =
-                new Sql(
-                        "SELECT * FROM messages WHERE conversation = ?"
-                                + " AND seq > ? AND seq <= ? ORDER BY seq LIMIT ?");
+        var query = new Sql(
+                "SELECT * FROM messages WHERE conversation = ?" + " AND seq > ? AND seq <= ? ORDER BY seq LIMIT ?");
         return database.read(db -> query.list(db, MESSAGE, conversation, after, last, limit));
     }
 
@@ -122,11 +103,10 @@ final class MessageStore {
     }
 
     private Map<String, Long> lastSeqs(String condition, Object value) {
-        return database.read(db ->
-                db.select("SELECT id, last_seq FROM conversations " + condition, value)
-                        .setMapKeyColumn("id")
-                        .setMapValueColumn("last_seq")
-                        .collectInto(new GenericType<Map<String, Long>>() {}));
+        return database.read(db -> db.select("SELECT id, last_seq FROM conversations " + condition, value)
+                .setMapKeyColumn("id")
+                .setMapValueColumn("last_seq")
+                .collectInto(new GenericType<Map<String, Long>>() {}));
     }
 
     /// Returns false if this member was already there, or if there is no such message yet.
@@ -141,17 +121,15 @@ final class MessageStore {
 
     private boolean advance(String column, String conversation, String name, long seq) {
         return 1
-                == database.write(db ->
-                        db.createUpdate(
-                                        "UPDATE members SET <column> = :seq"
-                                                + " WHERE conversation = :conversation"
-                                                + " AND name = :name AND <column> < :seq AND :seq <="
-                                                + " (SELECT last_seq FROM conversations"
-                                                + " WHERE id = :conversation)")
-                                .define("column", column)
-                                .bind("seq", seq)
-                                .bind("conversation", conversation)
-                                .bind("name", name)
-                                .execute());
+                == database.write(db -> db.createUpdate("UPDATE members SET <column> = :seq"
+                                + " WHERE conversation = :conversation"
+                                + " AND name = :name AND <column> < :seq AND :seq <="
+                                + " (SELECT last_seq FROM conversations"
+                                + " WHERE id = :conversation)")
+                        .define("column", column)
+                        .bind("seq", seq)
+                        .bind("conversation", conversation)
+                        .bind("name", name)
+                        .execute());
     }
 }

@@ -60,12 +60,10 @@ final class Switchboard implements AutoCloseable {
     }
 
     void remove(Connection connection) {
-        online.computeIfPresent(
-                connection.user(),
-                (_, connections) -> {
-                    connections.remove(connection);
-                    return connections.isEmpty() ? null : connections;
-                });
+        online.computeIfPresent(connection.user(), (_, connections) -> {
+            connections.remove(connection);
+            return connections.isEmpty() ? null : connections;
+        });
         connection.close();
     }
 
@@ -76,15 +74,13 @@ final class Switchboard implements AutoCloseable {
     }
 
     private void bring(News news) {
-        eachConnection(
-                news.conversation(),
-                connection -> {
-                    if (news instanceof Message message) {
-                        connection.deliver(message);
-                    } else {
-                        connection.send(news);
-                    }
-                });
+        eachConnection(news.conversation(), connection -> {
+            if (news instanceof Message message) {
+                connection.deliver(message);
+            } else {
+                connection.send(news);
+            }
+        });
     }
 
     private void lookForMissedNews() {
@@ -92,9 +88,7 @@ final class Switchboard implements AutoCloseable {
         try {
             store.changedSince(checked.minus(TRANSACTION_MAX))
                     .forEach((conversation, last) ->
-                            eachConnection(
-                                    conversation,
-                                    connection -> connection.checkFor(conversation, last)));
+                            eachConnection(conversation, connection -> connection.checkFor(conversation, last)));
             checked = now;
             outage.succeeded();
         } catch (RuntimeException e) {
@@ -112,9 +106,10 @@ final class Switchboard implements AutoCloseable {
     List<String> members(String conversation) {
         return members.get(
                         conversation,
-                        id ->
-                                Optional.of(store.members(id).stream().map(Member::name).toList())
-                                        .filter(names -> !names.isEmpty()))
+                        id -> Optional.of(store.members(id).stream()
+                                        .map(Member::name)
+                                        .toList())
+                                .filter(names -> !names.isEmpty()))
                 .orElse(List.of());
     }
 

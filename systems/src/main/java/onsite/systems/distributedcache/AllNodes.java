@@ -19,15 +19,14 @@ import onsite.systems.blocks.redis.Store;
 /// Commands that need every node, such as `KEYS`. Each node replies at its own moment.
 final class AllNodes {
     /// How many words each takes; -2 means two or more.
-    static final Map<String, Integer> COMMANDS =
-            Map.of(
-                    "DBSIZE", 1,
-                    "KEYS", 2,
-                    "SCAN", -2,
-                    "RANDOMKEY", 1,
-                    "FLUSHALL", -1,
-                    "FLUSHDB", -1,
-                    "SCRIPT", -2);
+    static final Map<String, Integer> COMMANDS = Map.of(
+            "DBSIZE", 1,
+            "KEYS", 2,
+            "SCAN", -2,
+            "RANDOMKEY", 1,
+            "FLUSHALL", -1,
+            "FLUSHDB", -1,
+            "SCRIPT", -2);
 
     private final Node node;
     private final Router router;
@@ -41,10 +40,11 @@ final class AllNodes {
         List<String> arguments = words.subList(1, words.size());
         return switch (Commands.name(words)) {
             case "DBSIZE" ->
-                    router.askAll(
-                            "SIZE",
-                            List.of(),
-                            sizes -> Reply.number(sizes.stream().mapToLong(Reply::number).sum()));
+                router.askAll(
+                        "SIZE",
+                        List.of(),
+                        sizes -> Reply.number(
+                                sizes.stream().mapToLong(Reply::number).sum()));
             case "KEYS" -> keys(List.of("0", "" + Store.SLOTS, words.get(1)), Reply::bulks);
             case "SCAN" -> scan(Scan.of(arguments));
             case "RANDOMKEY" -> keys(List.of("0", "" + Store.SLOTS, "*"), all -> any(all, resp3));
@@ -71,11 +71,9 @@ final class AllNodes {
                 int from = Integer.parseInt(details.get(0));
                 int to = Integer.parseInt(details.get(1));
                 dropExpired.accept(from, to);
-                Stream<String> keys =
-                        details.size() > 3
-                                ? own.keys(from, to, details.get(3))
-                                : own.keys(from, to);
-                return Reply.bulks(keys.filter(key -> Glob.matches(details.get(2), key)).toList());
+                Stream<String> keys = details.size() > 3 ? own.keys(from, to, details.get(3)) : own.keys(from, to);
+                return Reply.bulks(
+                        keys.filter(key -> Glob.matches(details.get(2), key)).toList());
             }
             case "LOAD" -> scripts.remember(details.getFirst());
             case "FORGET" -> scripts.forgetAll();
@@ -89,9 +87,8 @@ final class AllNodes {
         return router.askAll(
                 "KEYS",
                 details,
-                all ->
-                        reply.apply(
-                                all.stream().flatMap(one -> Reply.values(one).stream()).toList()));
+                all -> reply.apply(
+                        all.stream().flatMap(one -> Reply.values(one).stream()).toList()));
     }
 
     private static String any(List<String> keys, boolean resp3) {
@@ -102,10 +99,7 @@ final class AllNodes {
 
     /// The cursor is the next slot.
     private String scan(Scan scan) {
-        int from =
-                Long.compareUnsigned(scan.cursor(), Store.SLOTS) < 0
-                        ? (int) scan.cursor()
-                        : Store.SLOTS;
+        int from = Long.compareUnsigned(scan.cursor(), Store.SLOTS) < 0 ? (int) scan.cursor() : Store.SLOTS;
         int wanted = Math.clamp(scan.count(), 1, Integer.MAX_VALUE);
         int to = Math.min(Store.SLOTS, from + node.slotsWith(wanted));
         var details = new ArrayList<>(List.of("" + from, "" + to, scan.pattern()));
@@ -124,27 +118,21 @@ final class AllNodes {
     private String script(List<String> words) {
         List<String> arguments = words.subList(1, words.size());
         String name = words.getFirst().toLowerCase(Locale.ROOT);
-        if (name.equals("load")
-                ? arguments.size() != 1
-                : name.equals("exists") && arguments.isEmpty()) {
+        if (name.equals("load") ? arguments.size() != 1 : name.equals("exists") && arguments.isEmpty()) {
             throw Refused.wrongNumber("script|" + name);
         }
         return switch (name) {
             case "load" -> {
                 String compiled = node.scripts().compile(arguments.getFirst());
                 String sha1 = Reply.bulk(Scripts.sha1(arguments.getFirst()));
-                yield compiled.equals(Reply.OK)
-                        ? router.askAll("LOAD", arguments, _ -> sha1)
-                        : compiled;
+                yield compiled.equals(Reply.OK) ? router.askAll("LOAD", arguments, _ -> sha1) : compiled;
             }
             case "exists" ->
-                    Reply.array(
-                            arguments.stream()
-                                    .map(sha1 -> Reply.number(node.scripts().knows(sha1) ? 1 : 0))
-                                    .toList());
+                Reply.array(arguments.stream()
+                        .map(sha1 -> Reply.number(node.scripts().knows(sha1) ? 1 : 0))
+                        .toList());
             case "flush" -> flush("FORGET", arguments);
-            default ->
-                    throw Connection.unknown(words.getFirst(), "SCRIPT", "LOAD, EXISTS and FLUSH");
+            default -> throw Connection.unknown(words.getFirst(), "SCRIPT", "LOAD, EXISTS and FLUSH");
         };
     }
 }

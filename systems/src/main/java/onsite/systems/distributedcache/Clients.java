@@ -27,16 +27,14 @@ public final class Clients implements Traffic {
     private final String profile = "x".repeat(PROFILE_BYTES);
 
     public Clients(List<Integer> ports) {
-        client.setOptions(
-                ClientOptions.builder()
-                        .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
-                        .build());
-        connections =
-                ports.stream()
-                        .map(port -> RedisURI.builder().withHost("127.0.0.1").withPort(port))
-                        .map(address -> address.withTimeout(Duration.ofSeconds(10)).build())
-                        .map(client::connect)
-                        .toList();
+        client.setOptions(ClientOptions.builder()
+                .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
+                .build());
+        connections = ports.stream()
+                .map(port -> RedisURI.builder().withHost("127.0.0.1").withPort(port))
+                .map(address -> address.withTimeout(Duration.ofSeconds(10)).build())
+                .map(client::connect)
+                .toList();
     }
 
     @Override

@@ -19,15 +19,14 @@ import onsite.systems.blocks.redis.Reply;
 /// Commands about a client's connection and the node at its end, such as `HELLO` and `INFO`.
 final class Connection {
     /// How many words each takes; -2 means two or more.
-    static final Map<String, Integer> COMMANDS =
-            Map.of(
-                    "HELLO", -1,
-                    "AUTH", -2,
-                    "SELECT", 2,
-                    "CLIENT", -2,
-                    "CONFIG", -2,
-                    "COMMAND", -1,
-                    "INFO", -1);
+    static final Map<String, Integer> COMMANDS = Map.of(
+            "HELLO", -1,
+            "AUTH", -2,
+            "SELECT", 2,
+            "CLIENT", -2,
+            "CONFIG", -2,
+            "COMMAND", -1,
+            "INFO", -1);
 
     /// The one whose replies we compare ours with.
     private static final String REDIS_VERSION = "7.0.15";
@@ -59,9 +58,7 @@ final class Connection {
             case "HELLO" -> hello(arguments);
             case "AUTH" -> authenticate(arguments);
             case "SELECT" ->
-                    Numbers.integer(words.get(1)) == 0
-                            ? Reply.OK
-                            : Reply.error("ERR DB index is out of range");
+                Numbers.integer(words.get(1)) == 0 ? Reply.OK : Reply.error("ERR DB index is out of range");
             case "CLIENT" -> client(arguments);
             case "CONFIG" -> config(arguments);
             case "COMMAND" -> command(arguments);
@@ -71,18 +68,14 @@ final class Connection {
 
     static Refused unknown(String subcommand, String command, String known) {
         return new Refused(
-                "ERR unknown subcommand '%.128s'. This cache only has %s %s."
-                        .formatted(subcommand, command, known));
+                "ERR unknown subcommand '%.128s'. This cache only has %s %s.".formatted(subcommand, command, known));
     }
 
     /// `HELLO [2 | 3] [AUTH user password] [SETNAME name]` chooses the version of the protocol.
     private String hello(List<String> words) {
         if (!words.isEmpty()) {
-            long version =
-                    Numbers.whole(words.getFirst())
-                            .orElseThrow(() ->
-                                    new Refused(
-                                            "ERR Protocol version is not an integer or out of range"));
+            long version = Numbers.whole(words.getFirst())
+                    .orElseThrow(() -> new Refused("ERR Protocol version is not an integer or out of range"));
             if (version != 2 && version != 3) {
                 throw new Refused("NOPROTO unsupported protocol version");
             }
@@ -119,9 +112,8 @@ final class Connection {
     /// Like a Redis without a password: there's one user, and any password will do.
     private static String authenticate(List<String> words) {
         if (words.size() == 1) {
-            throw new Refused(
-                    "ERR AUTH <password> called without any password configured for the default"
-                            + " user. Are you sure your configuration is correct?");
+            throw new Refused("ERR AUTH <password> called without any password configured for the default"
+                    + " user. Are you sure your configuration is correct?");
         }
         if (words.size() > 2) {
             throw Refused.syntax();
@@ -134,8 +126,7 @@ final class Connection {
 
     private String rename(String newName) {
         if (!newName.matches("[!-~]*")) {
-            throw new Refused(
-                    "ERR Client names cannot contain spaces, newlines or special characters.");
+            throw new Refused("ERR Client names cannot contain spaces, newlines or special characters.");
         }
         name = newName;
         return Reply.OK;
@@ -170,8 +161,7 @@ final class Connection {
         settings.put("maxmemory", Reply.bulk(String.valueOf(node.bytesMax())));
         settings.put("maxmemory-policy", Reply.bulk(POLICY));
         List<String> patterns = lowerCase(words.subList(1, words.size()));
-        settings.keySet()
-                .removeIf(key -> patterns.stream().noneMatch(each -> Glob.matches(each, key)));
+        settings.keySet().removeIf(key -> patterns.stream().noneMatch(each -> Glob.matches(each, key)));
         return map(settings);
     }
 
@@ -193,37 +183,24 @@ final class Connection {
     private String info(List<String> words) {
         Node.Facts facts = node.facts();
         List<String> wanted = lowerCase(words);
-        boolean all =
-                wanted.isEmpty()
-                        || wanted.stream()
-                                .anyMatch(Set.of("all", "default", "everything")::contains);
-        List<List<String>> sections =
+        boolean all = wanted.isEmpty() || wanted.stream().anyMatch(Set.of("all", "default", "everything")::contains);
+        List<List<String>> sections = List.of(
+                List.of("Server", "redis_version:" + REDIS_VERSION, "redis_mode:standalone"),
                 List.of(
-                        List.of(
-                                "Server",
-                                "redis_version:" + REDIS_VERSION,
-                                "redis_mode:standalone"),
-                        List.of(
-                                "Memory",
-                                "used_memory:" + facts.bytes(),
-                                "maxmemory:" + node.bytesMax(),
-                                "maxmemory_policy:" + POLICY),
-                        List.of(
-                                "Stats",
-                                "total_commands_processed:" + facts.commands(),
-                                "evicted_keys:" + facts.evicted()),
-                        List.of(
-                                "Nodes",
-                                "members:" + node.members().ring().nodes(),
-                                "keys:" + facts.keys(),
-                                "copies:" + facts.copies()),
-                        facts.keys() == 0
-                                ? List.of("Keyspace")
-                                : List.of("Keyspace", "db0:keys=" + facts.keys()));
-        return Reply.bulk(
-                sections.stream()
-                        .filter(lines -> all || wanted.contains(lowerCase(lines).getFirst()))
-                        .map(lines -> "# " + String.join("\r\n", lines) + "\r\n")
-                        .collect(Collectors.joining("\r\n")));
+                        "Memory",
+                        "used_memory:" + facts.bytes(),
+                        "maxmemory:" + node.bytesMax(),
+                        "maxmemory_policy:" + POLICY),
+                List.of("Stats", "total_commands_processed:" + facts.commands(), "evicted_keys:" + facts.evicted()),
+                List.of(
+                        "Nodes",
+                        "members:" + node.members().ring().nodes(),
+                        "keys:" + facts.keys(),
+                        "copies:" + facts.copies()),
+                facts.keys() == 0 ? List.of("Keyspace") : List.of("Keyspace", "db0:keys=" + facts.keys()));
+        return Reply.bulk(sections.stream()
+                .filter(lines -> all || wanted.contains(lowerCase(lines).getFirst()))
+                .map(lines -> "# " + String.join("\r\n", lines) + "\r\n")
+                .collect(Collectors.joining("\r\n")));
     }
 }

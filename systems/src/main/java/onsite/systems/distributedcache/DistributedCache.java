@@ -39,27 +39,16 @@ public final class DistributedCache {
         ServerSocket server;
         // One node joins at a time. The operating system releases this lock even after a kill -9.
         // Nodes on several machines would ask etcd or ZooKeeper for one.
-        try (var file =
-                        FileChannel.open(
-                                instance.data().resolve("joining.lock"),
-                                StandardOpenOption.CREATE,
-                                StandardOpenOption.WRITE);
+        try (var file = FileChannel.open(
+                        instance.data().resolve("joining.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var _ = file.lock()) {
-            server =
-                    new ServerSocket(
-                            instance.port(),
-                            WAITING_CONNECTIONS_MAX,
-                            InetAddress.ofLiteral("127.0.0.1"));
+            server = new ServerSocket(instance.port(), WAITING_CONNECTIONS_MAX, InetAddress.ofLiteral("127.0.0.1"));
             Thread.ofPlatform().daemon().start(() -> accept(server, node, timer));
             node.join();
         }
         var _ = timer.scheduleWithFixedDelay(node::sweep, 100, 100, TimeUnit.MILLISECONDS);
         instance.run(
-                Map.of(
-                        "memory",
-                        megabytes -> node.limit((long) megabytes * MEGABYTE),
-                        "lag",
-                        node::slowDown),
+                Map.of("memory", megabytes -> node.limit((long) megabytes * MEGABYTE), "lag", node::slowDown),
                 () -> close(server),
                 timer::shutdown);
     }

@@ -84,7 +84,9 @@ final class Loan {
     private boolean giveBack(List<List<String>> changes, long now) {
         var replies = new ArrayList<Supplier<String>>();
         lenders.forEach((owner, keys) -> {
-            var its = changes.stream().filter(words -> keys.contains(words.get(1))).toList();
+            var its = changes.stream()
+                    .filter(words -> keys.contains(words.get(1)))
+                    .toList();
             replies.add(router.send(owner, Messages.changes("RETURN", now, its)));
         });
         router.flush();

@@ -93,19 +93,17 @@ final class Multi {
         }
         List<List<String>> all = List.copyOf(queued);
         List<List<String>> onKeys = all.stream().filter(Multi::isOnKeys).toList();
-        String reply =
-                spoiled
-                        ? Reply.error("EXECABORT Transaction discarded because of previous errors.")
-                        : router.run(new Request(onKeys, watched, true, resp3));
+        String reply = spoiled
+                ? Reply.error("EXECABORT Transaction discarded because of previous errors.")
+                : router.run(new Request(onKeys, watched, true, resp3));
         reset();
         if (reply.startsWith("-") || reply.equals(Reply.noArray(resp3))) {
             return reply;
         }
         Iterator<String> replies = Reply.elements(reply).iterator();
-        return Reply.array(
-                all.stream()
-                        .map(words -> isOnKeys(words) ? replies.next() : others.apply(words))
-                        .toList());
+        return Reply.array(all.stream()
+                .map(words -> isOnKeys(words) ? replies.next() : others.apply(words))
+                .toList());
     }
 
     private static boolean isOnKeys(List<String> words) {

@@ -222,9 +222,7 @@ final class Node {
     /// Replies to a question that goes to every node.
     private synchronized String answerAll(String question, String asked, List<String> details) {
         awaitLoan();
-        return agrees(asked)
-                ? AllNodes.answer(question, details, own, scripts, this::dropExpired)
-                : TRY_AGAIN;
+        return agrees(asked) ? AllNodes.answer(question, details, own, scripts, this::dropExpired) : TRY_AGAIN;
     }
 
     private String clear(String asked) {
@@ -329,15 +327,11 @@ final class Node {
 
     /// A node that joined has all its keys now. Until then, we kept ours in case another one died.
     private synchronized String tidy() {
-        copies.keys(0, Store.SLOTS)
-                .filter(key -> !members.weKeep(key))
-                .toList()
-                .forEach(copies::remove);
+        copies.keys(0, Store.SLOTS).filter(key -> !members.weKeep(key)).toList().forEach(copies::remove);
         return Reply.OK;
     }
 
     synchronized Facts facts() {
-        return new Facts(
-                own.bytes() + copies.bytes(), commandsRun, evicted, own.size(), copies.size());
+        return new Facts(own.bytes() + copies.bytes(), commandsRun, evicted, own.size(), copies.size());
     }
 }

@@ -15,8 +15,7 @@ import onsite.systems.blocks.redis.Transaction;
 /// @param watched the version of each key at `WATCH`. If one has changed since, nothing runs
 /// @param multi whether they came between `MULTI` and `EXEC`. Then the reply is an array
 /// @param resp3 whether the client said `HELLO 3`
-record Request(
-        List<List<String>> commands, Map<String, String> watched, boolean multi, boolean resp3) {
+record Request(List<List<String>> commands, Map<String, String> watched, boolean multi, boolean resp3) {
     static Request of(List<String> command, boolean resp3) {
         return new Request(List.of(command), Map.of(), false, resp3);
     }
@@ -38,11 +37,11 @@ record Request(
         if (!multi) {
             return transaction.run(commands.getFirst(), resp3);
         }
-        if (!watched.keySet().stream()
-                .allMatch(key -> version.apply(key).equals(watched.get(key)))) {
+        if (!watched.keySet().stream().allMatch(key -> version.apply(key).equals(watched.get(key)))) {
             return Reply.noArray(resp3);
         }
-        return Reply.array(commands.stream().map(words -> transaction.run(words, resp3)).toList());
+        return Reply.array(
+                commands.stream().map(words -> transaction.run(words, resp3)).toList());
     }
 
     /// As words for another node.

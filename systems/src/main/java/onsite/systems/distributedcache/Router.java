@@ -61,11 +61,7 @@ final class Router implements AutoCloseable {
     /// The keys of a request, by owner.
     private SortedMap<Integer, List<String>> owners(Request request) {
         return request.keys().stream()
-                .collect(
-                        Collectors.groupingBy(
-                                key -> Members.owner(ring, key),
-                                TreeMap::new,
-                                Collectors.toList()));
+                .collect(Collectors.groupingBy(key -> Members.owner(ring, key), TreeMap::new, Collectors.toList()));
     }
 
     /// Starts a request with one key at most. For any other, finish the batch and [#run] it.
@@ -114,8 +110,7 @@ final class Router implements AutoCloseable {
     }
 
     private Supplier<String> runHere(long batch, Request request) {
-        Optional<Supplier<String>> reply =
-                batch == refused ? Optional.empty() : node.start(request);
+        Optional<Supplier<String>> reply = batch == refused ? Optional.empty() : node.start(request);
         if (reply.isEmpty()) {
             refused = batch;
         }
@@ -165,9 +160,7 @@ final class Router implements AutoCloseable {
                     ring.nodes().stream().map(each -> send(each, message)).toList();
             flush();
             List<String> replies = pending.stream().map(Supplier::get).toList();
-            return replies.stream().anyMatch(reply -> reply.startsWith("-"))
-                    ? Node.TRY_AGAIN
-                    : combine.apply(replies);
+            return replies.stream().anyMatch(reply -> reply.startsWith("-")) ? Node.TRY_AGAIN : combine.apply(replies);
         });
     }
 

@@ -22,8 +22,7 @@ final class Session implements Runnable {
     /// What we accept besides [Commands], and how many words each takes; -2 means two or more.
     static final Map<String, Integer> OTHER_COMMANDS = otherCommands();
 
-    private static final Set<String> NEVER_QUEUED =
-            Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "RESET", "QUIT");
+    private static final Set<String> NEVER_QUEUED = Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "RESET", "QUIT");
 
     private static final Set<String> HTTP_METHODS = Set.of("GET", "HEAD", "POST", "OPTIONS");
 
@@ -68,8 +67,7 @@ final class Session implements Runnable {
     public void run() {
         try (router;
                 var wire = new Wire(socket)) {
-            var relief =
-                    timer.scheduleWithFixedDelay(wire::relieve, 100, 100, TimeUnit.MILLISECONDS);
+            var relief = timer.scheduleWithFixedDelay(wire::relieve, 100, 100, TimeUnit.MILLISECONDS);
             try {
                 serve(wire);
             } finally {
@@ -113,9 +111,7 @@ final class Session implements Runnable {
     }
 
     private static boolean isHttp(List<String> words) {
-        return words.size() == 3
-                && words.get(2).startsWith("HTTP/1.")
-                && HTTP_METHODS.contains(words.getFirst());
+        return words.size() == 3 && words.get(2).startsWith("HTTP/1.") && HTTP_METHODS.contains(words.getFirst());
     }
 
     private String greetBrowser() {
@@ -140,8 +136,7 @@ final class Session implements Runnable {
         router.next();
     }
 
-    private Supplier<String> start(List<String> given, Wire wire)
-            throws IOException, InterruptedException {
+    private Supplier<String> start(List<String> given, Wire wire) throws IOException, InterruptedException {
         boolean fromNode = given.getFirst().equals("NODE");
         List<String> words = fromNode ? given : checked(given);
         long length = length(words);
@@ -155,8 +150,7 @@ final class Session implements Runnable {
         String name = Commands.name(words);
         if (multi.isOpen() && !NEVER_QUEUED.contains(name)) {
             if (AllNodes.COMMANDS.containsKey(name)) {
-                throw new Refused(
-                        "ERR " + name + " needs every node, so it can't be in a transaction");
+                throw new Refused("ERR " + name + " needs every node, so it can't be in a transaction");
             }
             String queued = multi.add(words);
             return () -> queued;
@@ -211,8 +205,7 @@ final class Session implements Runnable {
                     yield Reply.OK;
                 }
                 case String _ when Connection.COMMANDS.containsKey(name) -> connection.run(words);
-                case String _ when AllNodes.COMMANDS.containsKey(name) ->
-                        new AllNodes(node, router).run(words, resp3);
+                case String _ when AllNodes.COMMANDS.containsKey(name) -> new AllNodes(node, router).run(words, resp3);
                 default -> router.run(Request.of(words, resp3));
             };
         } catch (Refused e) {
@@ -220,8 +213,7 @@ final class Session implements Runnable {
         }
     }
 
-    private Supplier<String> startForNode(List<String> message)
-            throws IOException, InterruptedException {
+    private Supplier<String> startForNode(List<String> message) throws IOException, InterruptedException {
         Commands.checkCount(message, -3);
         String name = message.get(1);
         if (!name.equals("JOIN") && !name.equals("MEMBER")) {

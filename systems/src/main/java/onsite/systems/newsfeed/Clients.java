@@ -42,9 +42,7 @@ public final class Clients implements Traffic {
         if (random.nextInt(10) > 0) {
             http.get("/users/" + fan + "/timeline");
         } else {
-            String post =
-                    "{\"author\": \"%s\", \"text\": \"Hello!\"}"
-                            .formatted(hot ? "star-" + run : fan);
+            String post = "{\"author\": \"%s\", \"text\": \"Hello!\"}".formatted(hot ? "star-" + run : fan);
             http.send("POST", "/posts", post);
         }
     }

@@ -18,8 +18,7 @@ import org.jdbi.v3.core.HandleCallback;
 /// Each follow says which of the two applies, so an author can switch from push to pull at any
 /// time.
 final class FeedStore {
-    private static final Sql.Row<Post> POST =
-            row -> new Post(row.getLong(1), row.getString(2), row.getString(3));
+    private static final Sql.Row<Post> POST = row -> new Post(row.getLong(1), row.getString(2), row.getString(3));
 
     private final Database database;
     private final Retry retry;
@@ -31,9 +30,7 @@ final class FeedStore {
         this.database = database;
         this.retry = retry;
         this.celebrity = celebrity;
-        database.write(db ->
-                db.createScript(
-                                """
+        database.write(db -> db.createScript("""
                                 CREATE TABLE IF NOT EXISTS authors (
                                     name TEXT PRIMARY KEY, followers BIGINT);
                                 CREATE TABLE IF NOT EXISTS follows (follower TEXT, author TEXT,
@@ -49,8 +46,7 @@ final class FeedStore {
                                 CREATE TABLE IF NOT EXISTS settings (
                                     id BIGINT PRIMARY KEY, celebrity BIGINT);
                                 INSERT INTO settings VALUES (1, 0) ON CONFLICT DO NOTHING;
-                                """)
-                        .execute());
+                                """).execute());
         database.write(this::rebuildAfterAChange);
     }
 
@@ -58,11 +54,9 @@ final class FeedStore {
     void publish(Post post) {
         database.write(db -> {
             lock(db, post.author());
-            new Sql("INSERT INTO posts VALUES (?, ?, ?)")
-                    .execute(db, post.id(), post.author(), post.text());
-            return new Sql(
-                            "INSERT INTO timelines SELECT follower, ? FROM follows"
-                                    + " WHERE author = ? AND delivery = 'push'")
+            new Sql("INSERT INTO posts VALUES (?, ?, ?)").execute(db, post.id(), post.author(), post.text());
+            return new Sql("INSERT INTO timelines SELECT follower, ? FROM follows"
+                            + " WHERE author = ? AND delivery = 'push'")
                     .execute(db, post.id(), post.author());
         });
     }
@@ -70,38 +64,27 @@ final class FeedStore {
     void follow(String reader, String author) {
         database.write(db -> {
             lock(db, author);
-            if (db.execute(
-                            "INSERT INTO follows VALUES (?, ?, 'push') ON CONFLICT DO NOTHING",
-                            reader,
-                            author)
-                    == 0) {
+            if (db.execute("INSERT INTO follows VALUES (?, ?, 'push') ON CONFLICT DO NOTHING", reader, author) == 0) {
                 return 0;
             }
             if (countFollower(db, author, 1) >= celebrity) {
                 // Copies that exist stay where they are. Readers ignore them.
                 return db.execute(
-                        "UPDATE follows SET delivery = 'pull'"
-                                + " WHERE author = ? AND delivery = 'push'",
-                        author);
+                        "UPDATE follows SET delivery = 'pull'" + " WHERE author = ? AND delivery = 'push'", author);
             }
-            return db.execute(
-                    "INSERT INTO timelines SELECT ?, id FROM posts WHERE author = ?",
-                    reader,
-                    author);
+            return db.execute("INSERT INTO timelines SELECT ?, id FROM posts WHERE author = ?", reader, author);
         });
     }
 
     void unfollow(String reader, String author) {
         database.write(db -> {
             lock(db, author);
-            if (db.execute("DELETE FROM follows WHERE follower = ? AND author = ?", reader, author)
-                    == 0) {
+            if (db.execute("DELETE FROM follows WHERE follower = ? AND author = ?", reader, author) == 0) {
                 return 0;
             }
             countFollower(db, author, -1);
             return db.execute(
-                    "DELETE FROM timelines WHERE reader = ?"
-                            + " AND post IN (SELECT id FROM posts WHERE author = ?)",
+                    "DELETE FROM timelines WHERE reader = ?" + " AND post IN (SELECT id FROM posts WHERE author = ?)",
                     reader,
                     author);
         });
@@ -114,19 +97,16 @@ final class FeedStore {
     }
 
     private static long countFollower(Handle db, String author, int change) {
-        return new Sql(
-                        "INSERT INTO authors VALUES (?, ?) ON CONFLICT (name) DO UPDATE"
-                                + " SET followers = authors.followers + excluded.followers"
-                                + " RETURNING followers")
+        return new Sql("INSERT INTO authors VALUES (?, ?) ON CONFLICT (name) DO UPDATE"
+                        + " SET followers = authors.followers + excluded.followers"
+                        + " RETURNING followers")
                 .list(db, row -> row.getLong(1), author, change)
                 .getFirst();
     }
 
     /// The newest posts older than `before`, from everyone this reader follows now.
     List<Post> timeline(String reader, long before, int limit) {
-        return Stream.concat(
-                        pushed(reader, before, limit).stream(),
-                        pulled(reader, before, limit).stream())
+        return Stream.concat(pushed(reader, before, limit).stream(), pulled(reader, before, limit).stream())
                 .distinct()
                 .sorted(Comparator.comparingLong(Post::id).reversed())
                 .limit(limit)
@@ -134,19 +114,15 @@ final class FeedStore {
     }
 
     private List<Post> pushed(String reader, long before, int limit) {
-        var query =
-                new Sql(
-                        "SELECT posts.* FROM timelines JOIN posts ON id = post"
-                                + " WHERE reader = ? AND post < ?"
-                                + " ORDER BY post DESC LIMIT ?");
+        var query = new Sql("SELECT posts.* FROM timelines JOIN posts ON id = post"
+                + " WHERE reader = ? AND post < ?"
+                + " ORDER BY post DESC LIMIT ?");
         return read(db -> query.list(db, POST, reader, before, limit));
     }
 
     /// Finds the newest posts of each followed author, and keeps the newest of all.
     private List<Post> pulled(String reader, long before, int limit) {
-        var query =
-                new Sql(
-                        """
+        var query = new Sql("""
                         SELECT posts.* FROM follows JOIN posts
                             ON posts.author = follows.author AND id IN (
                                 SELECT id FROM posts AS latest
@@ -164,11 +140,7 @@ final class FeedStore {
 
     /// Somebody has started us with another `--fanout`. Only the first server does this.
     private int rebuildAfterAChange(Handle db) {
-        if (db.execute(
-                        "UPDATE settings SET celebrity = ? WHERE celebrity <> ?",
-                        celebrity,
-                        celebrity)
-                == 0) {
+        if (db.execute("UPDATE settings SET celebrity = ? WHERE celebrity <> ?", celebrity, celebrity) == 0) {
             return 0;
         }
         db.execute("DELETE FROM timelines");
@@ -177,8 +149,7 @@ final class FeedStore {
                         + " (SELECT followers FROM authors WHERE name = author) >= ?"
                         + " THEN 'pull' ELSE 'push' END",
                 celebrity);
-        return db.execute(
-                "INSERT INTO timelines SELECT follower, id FROM follows"
-                        + " JOIN posts ON posts.author = follows.author WHERE delivery = 'push'");
+        return db.execute("INSERT INTO timelines SELECT follower, id FROM follows"
+                + " JOIN posts ON posts.author = follows.author WHERE delivery = 'push'");
     }
 }

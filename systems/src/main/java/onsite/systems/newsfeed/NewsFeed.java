@@ -42,25 +42,19 @@ public final class NewsFeed {
         var instance = new Instance(arguments);
         long celebrity = celebrity(instance);
         var database = instance.database();
-        var retry =
-                new Retry(
-                        RETRIES_MAX,
-                        new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1), new Random()),
-                        pause -> LockSupport.parkNanos(pause.toNanos()));
-        var feed =
-                new NewsFeed(
-                        new FeedStore(database, retry, celebrity),
-                        new TimeOrderedIds(Clock.systemUTC(), instance.number()));
-        var server =
-                JsonServer.start(
-                        instance.port(),
-                        routes -> {
-                            routes.get("/", FrontPage.of("news-feed"));
-                            routes.post("/posts", feed::publish);
-                            routes.get("/users/{user}/timeline", feed::timeline);
-                            routes.put("/users/{user}/following/{author}", feed::follow);
-                            routes.delete("/users/{user}/following/{author}", feed::unfollow);
-                        });
+        var retry = new Retry(
+                RETRIES_MAX,
+                new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1), new Random()),
+                pause -> LockSupport.parkNanos(pause.toNanos()));
+        var feed = new NewsFeed(
+                new FeedStore(database, retry, celebrity), new TimeOrderedIds(Clock.systemUTC(), instance.number()));
+        var server = JsonServer.start(instance.port(), routes -> {
+            routes.get("/", FrontPage.of("news-feed"));
+            routes.post("/posts", feed::publish);
+            routes.get("/users/{user}/timeline", feed::timeline);
+            routes.put("/users/{user}/following/{author}", feed::follow);
+            routes.delete("/users/{user}/following/{author}", feed::unfollow);
+        });
         instance.run(
                 Map.of("slow", database::slowDown, "lose", database::lose, "retry", retry::limit),
                 server::stop,
@@ -86,9 +80,7 @@ public final class NewsFeed {
         var post = JsonServer.read(http, NewPost.class);
         if (post.author == null || post.author.isBlank()) {
             JsonServer.send(http, Response.error(400, "author can't be empty."));
-        } else if (post.text == null
-                || post.text.isBlank()
-                || post.text.length() > TEXT_LENGTH_MAX) {
+        } else if (post.text == null || post.text.isBlank() || post.text.length() > TEXT_LENGTH_MAX) {
             JsonServer.send(http, Response.error(400, "text must be 1 to 4,000 characters."));
         } else {
             long id = ids.next();

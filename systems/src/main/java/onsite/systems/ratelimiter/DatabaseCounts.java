@@ -38,14 +38,11 @@ final class DatabaseCounts implements SharedCounts {
     DatabaseCounts(Database database, Clock clock) {
         this.database = database;
         this.clock = clock;
-        database.write(db ->
-                db.createScript(
-                                """
+        database.write(db -> db.createScript("""
                                 CREATE TABLE IF NOT EXISTS counts (client TEXT PRIMARY KEY, state TEXT,
                                     useless_at BIGINT) WITHOUT ROWID;
                                 CREATE INDEX IF NOT EXISTS useless ON counts (useless_at);
-                                """)
-                        .execute());
+                                """).execute());
         Thread.ofPlatform().daemon().name("decisions").start(this::run);
     }
 
@@ -81,10 +78,7 @@ final class DatabaseCounts implements SharedCounts {
     private List<Decision> decide(Handle db, List<Request> batch) {
         var states = new HashMap<String, List<Long>>();
         var read =
-                new Sql(
-                        "SELECT client, state FROM counts WHERE client IN (?"
-                                + ", ?".repeat(batch.size() - 1)
-                                + ")");
+                new Sql("SELECT client, state FROM counts WHERE client IN (?" + ", ?".repeat(batch.size() - 1) + ")");
         read.list(
                         db,
                         row -> Map.entry(row.getString(1), read(row.getString(2))),
@@ -95,8 +89,7 @@ final class DatabaseCounts implements SharedCounts {
         var decisions = new ArrayList<Decision>();
         var rows = new ArrayList<List<Object>>();
         for (Request request : batch) {
-            Decision decision =
-                    request.limiter.decide(states.getOrDefault(request.key, List.of()), now);
+            Decision decision = request.limiter.decide(states.getOrDefault(request.key, List.of()), now);
             if (decision.allowed()) {
                 states.put(request.key, decision.state()); // the same client may be next
                 long uselessAt = now + request.limiter.limit().periodMillis();

@@ -37,12 +37,8 @@ final class Entrance {
             return;
         }
         Decision decision = decide(http, Optional.ofNullable(question.path).orElse("/"), key);
-        var answer =
-                new Answer(
-                        decision.allowed(),
-                        decision.remaining(),
-                        decision.retryAfterMillis(),
-                        decision.waitMillis());
+        var answer = new Answer(
+                decision.allowed(), decision.remaining(), decision.retryAfterMillis(), decision.waitMillis());
         JsonServer.send(http, Response.json(decision.allowed() ? 200 : 429, answer));
     }
 

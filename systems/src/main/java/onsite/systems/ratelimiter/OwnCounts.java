@@ -24,13 +24,11 @@ final class OwnCounts {
             last.clear(); // an emergency: better to allow a few too many than to run out of memory
         }
         var decided = new Decision[1];
-        last.compute(
-                key,
-                (_, before) -> {
-                    var state = before == null ? List.<Long>of() : before.state();
-                    decided[0] = limiter.decide(state, clock.millis());
-                    return decided[0].allowed() ? decided[0] : before;
-                });
+        last.compute(key, (_, before) -> {
+            var state = before == null ? List.<Long>of() : before.state();
+            decided[0] = limiter.decide(state, clock.millis());
+            return decided[0].allowed() ? decided[0] : before;
+        });
         return decided[0];
     }
 }

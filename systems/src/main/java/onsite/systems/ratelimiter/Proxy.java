@@ -28,18 +28,17 @@ final class Proxy {
 
     /// These describe one connection, not the message (RFC 9110, section 7.6.1), or are ours to
     /// set.
-    private static final Set<String> NOT_FORWARDED =
-            Set.of(
-                    "connection",
-                    "content-length",
-                    "expect",
-                    "host",
-                    "keep-alive",
-                    "proxy-connection",
-                    "te",
-                    "trailer",
-                    "transfer-encoding",
-                    "upgrade");
+    private static final Set<String> NOT_FORWARDED = Set.of(
+            "connection",
+            "content-length",
+            "expect",
+            "host",
+            "keep-alive",
+            "proxy-connection",
+            "te",
+            "trailer",
+            "transfer-encoding",
+            "upgrade");
 
     /// It loads all of TLS, so only a server with an upstream creates it.
     private static final class Shared {
@@ -67,7 +66,8 @@ final class Proxy {
             http.future(() -> turn.thenRun(() -> reply(http)));
             return;
         }
-        String query = Optional.ofNullable(http.queryString()).map(text -> "?" + text).orElse("");
+        String query =
+                Optional.ofNullable(http.queryString()).map(text -> "?" + text).orElse("");
         try {
             // Not URI.resolve: it would follow a path such as //example.com to another server.
             var target = new URI(upstream.get() + http.req().getRequestURI() + query);
@@ -83,16 +83,12 @@ final class Proxy {
 
     private CompletableFuture<Void> send(Context http, URI target) {
         var original = http.req();
-        var request =
-                HttpRequest.newBuilder(target)
-                        .timeout(TIMEOUT)
-                        .method(
-                                original.getMethod(),
-                                HttpRequest.BodyPublishers.ofByteArray(http.bodyAsBytes()));
+        var request = HttpRequest.newBuilder(target)
+                .timeout(TIMEOUT)
+                .method(original.getMethod(), HttpRequest.BodyPublishers.ofByteArray(http.bodyAsBytes()));
         for (String name : Collections.list(original.getHeaderNames())) {
             if (isForwarded(name)) {
-                Collections.list(original.getHeaders(name))
-                        .forEach(value -> request.header(name, value));
+                Collections.list(original.getHeaders(name)).forEach(value -> request.header(name, value));
             }
         }
         request.header("X-Forwarded-For", http.ip());
@@ -100,8 +96,7 @@ final class Proxy {
                 .sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream())
                 .thenAccept(response -> copy(response, http))
                 .exceptionally(_ -> {
-                    JsonServer.send(
-                            http, Response.error(502, "The server behind us didn't respond."));
+                    JsonServer.send(http, Response.error(502, "The server behind us didn't respond."));
                     return null;
                 });
     }
@@ -109,13 +104,11 @@ final class Proxy {
     private static void copy(HttpResponse<InputStream> from, Context http) {
         var to = http.res();
         to.setStatus(from.statusCode());
-        from.headers()
-                .map()
-                .forEach((name, values) -> {
-                    if (isForwarded(name)) {
-                        values.forEach(value -> to.addHeader(name, value));
-                    }
-                });
+        from.headers().map().forEach((name, values) -> {
+            if (isForwarded(name)) {
+                values.forEach(value -> to.addHeader(name, value));
+            }
+        });
         try (InputStream body = from.body()) {
             body.transferTo(to.getOutputStream());
         } catch (IOException e) {

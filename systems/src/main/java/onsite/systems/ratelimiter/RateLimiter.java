@@ -16,15 +16,14 @@ import onsite.systems.run.Instance;
 
 /// Start reading here: one server of the rate limiter, wired by hand.
 public final class RateLimiter {
-    private static final List<HandlerType> METHODS =
-            List.of(
-                    HandlerType.GET,
-                    HandlerType.HEAD,
-                    HandlerType.POST,
-                    HandlerType.PUT,
-                    HandlerType.PATCH,
-                    HandlerType.DELETE,
-                    HandlerType.OPTIONS);
+    private static final List<HandlerType> METHODS = List.of(
+            HandlerType.GET,
+            HandlerType.HEAD,
+            HandlerType.POST,
+            HandlerType.PUT,
+            HandlerType.PATCH,
+            HandlerType.DELETE,
+            HandlerType.OPTIONS);
 
     private RateLimiter() {}
 
@@ -34,29 +33,20 @@ public final class RateLimiter {
         var rules = rules(instance);
         var upstream = upstream(instance);
         var proxy = new Proxy(upstream);
-        SharedCounts shared =
-                instance.real()
-                        ? new RedisCounts(
-                                instance.engine(Engine.REDIS),
-                                instance.space(),
-                                timeout(instance),
-                                clock)
-                        : new DatabaseCounts(instance.database(), clock);
+        SharedCounts shared = instance.real()
+                ? new RedisCounts(instance.engine(Engine.REDIS), instance.space(), timeout(instance), clock)
+                : new DatabaseCounts(instance.database(), clock);
         var gate = new Gate(shared, new OwnCounts(clock), clock);
         var entrance = new Entrance(rules, gate, proxy);
-        var server =
-                JsonServer.start(
-                        instance.port(),
-                        routes -> {
-                            if (upstream.isEmpty()) { // otherwise, the front page is that server's
-                                routes.get("/", http -> greet(http, entrance));
-                                routes.head("/", http -> greet(http, entrance));
-                            }
-                            routes.post("/check", entrance::check);
-                            routes.post("/compare", Comparison::compare);
-                            METHODS.forEach(
-                                    method -> routes.addHttpHandler(method, "*", entrance::pass));
-                        });
+        var server = JsonServer.start(instance.port(), routes -> {
+            if (upstream.isEmpty()) { // otherwise, the front page is that server's
+                routes.get("/", http -> greet(http, entrance));
+                routes.head("/", http -> greet(http, entrance));
+            }
+            routes.post("/check", entrance::check);
+            routes.post("/compare", Comparison::compare);
+            METHODS.forEach(method -> routes.addHttpHandler(method, "*", entrance::pass));
+        });
         instance.run(
                 Map.of("slow", shared::slowDown, "alone", servers -> gate.countAlone(servers > 0)),
                 server::stop,

@@ -20,15 +20,13 @@ import onsite.systems.blocks.resilience.Unavailable;
 /// pause.
 final class RedisCounts implements SharedCounts {
     private static final int ATTEMPTS_MAX = 100;
-    private static final String WRITE_UNLESS_CHANGED =
-            """
+    private static final String WRITE_UNLESS_CHANGED = """
             if (redis.call('GET', KEYS[1]) or '') ~= ARGV[1] then return 0 end
             redis.call('SET', KEYS[1], ARGV[2], 'PX', ARGV[3])
             return 1
             """;
 
-    private final Backoff backoff =
-            new Backoff(Duration.ofMillis(1), Duration.ofMillis(50), new Random());
+    private final Backoff backoff = new Backoff(Duration.ofMillis(1), Duration.ofMillis(50), new Random());
     private final Redis server;
     private final RedisCommands<String, String> redis;
     private final String space;
@@ -66,14 +64,13 @@ final class RedisCounts implements SharedCounts {
     }
 
     private boolean write(String place, String before, Decision decision, Limiter limiter) {
-        Long written =
-                redis.eval(
-                        WRITE_UNLESS_CHANGED,
-                        ScriptOutputType.INTEGER,
-                        new String[] {place},
-                        before,
-                        DatabaseCounts.write(decision.state()),
-                        String.valueOf(limiter.limit().periodMillis()));
+        Long written = redis.eval(
+                WRITE_UNLESS_CHANGED,
+                ScriptOutputType.INTEGER,
+                new String[] {place},
+                before,
+                DatabaseCounts.write(decision.state()),
+                String.valueOf(limiter.limit().periodMillis()));
         return written == 1;
     }
 

@@ -21,18 +21,16 @@ record Rules(List<Rule> rules) {
         static Rule parse(String line) {
             String[] words = line.strip().split("\\s+");
             if (words.length != 4) {
-                throw new IllegalArgumentException(
-                        "A rule has a path, a client, a limit and an algorithm: " + line);
+                throw new IllegalArgumentException("A rule has a path, a client, a limit and an algorithm: " + line);
             }
             var limiter = Limiter.of(words[3], Limit.parse(words[2]));
             return new Rule(words[0], words[1], words[2], words[3], limiter);
         }
 
         boolean fits(String requestedPath, String requestedBy) {
-            boolean here =
-                    path.equals(ANY)
-                            || requestedPath.equals(path)
-                            || requestedPath.startsWith(path.endsWith("/") ? path : path + "/");
+            boolean here = path.equals(ANY)
+                    || requestedPath.equals(path)
+                    || requestedPath.startsWith(path.endsWith("/") ? path : path + "/");
             return here && (client.equals(ANY) || client.equals(requestedBy));
         }
 
@@ -58,6 +56,9 @@ record Rules(List<Rule> rules) {
     }
 
     Rule find(String path, String client) {
-        return rules.stream().filter(rule -> rule.fits(path, client)).findFirst().orElseThrow();
+        return rules.stream()
+                .filter(rule -> rule.fits(path, client))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -62,11 +62,9 @@ public final class Clients implements Traffic {
     }
 
     private void order(String from) throws IOException {
-        String body =
-                """
+        String body = """
                 {"rider": "somebody", "from": %s, "to": %s}\
-                """
-                        .formatted(from, place(lat(), lon()));
+                """.formatted(from, place(lat(), lon()));
         JsonNode ride = json.readTree(http.send("POST", "/rides", body));
         String driver = ride.get("driver").asText();
         if (rides.putIfAbsent(driver, ride.get("id").asText()) != null) {

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// Searching is cheap and may be wrong; assigning is exact. So we search without any lock, try to
 /// assign the nearest driver, and go on to the next one if somebody was faster.
 final class Dispatch {
-    record Request(@Nullable String rider, @Nullable Place from, @Nullable Place to) {}
+    record Request(
+            @Nullable String rider,
+            @Nullable Place from,
+            @Nullable Place to) {}
 
     record Created(String id, String driver, long etaSeconds, BigDecimal price) {}
 
@@ -31,8 +34,7 @@ final class Dispatch {
     private static final double BASE_PRICE = 2.50;
     private static final double PRICE_PER_METER = 0.0015;
 
-    private final Backoff backoff =
-            new Backoff(Duration.ofMillis(1), Duration.ofMillis(20), new Random());
+    private final Backoff backoff = new Backoff(Duration.ofMillis(1), Duration.ofMillis(20), new Random());
     private final RideStore store;
 
     Dispatch(RideStore store) {
@@ -44,8 +46,7 @@ final class Dispatch {
             return Response.error(400, "rider must be a name.");
         }
         if (request.from == null || request.to == null) {
-            return Response.error(
-                    400, "from and to must be places, such as {lat: 52.5, lon: 13.4}.");
+            return Response.error(400, "from and to must be places, such as {lat: 52.5, lon: 13.4}.");
         }
         Position from = request.from.position("from");
         BigDecimal price = price(from, request.to.position("to"));
@@ -84,9 +85,7 @@ final class Dispatch {
     }
 
     Response complete(String ride) {
-        return store.complete(ride)
-                ? Response.empty()
-                : Response.error(404, "There is no such ride.");
+        return store.complete(ride) ? Response.empty() : Response.error(404, "There is no such ride.");
     }
 
     Response describe(String ride) {

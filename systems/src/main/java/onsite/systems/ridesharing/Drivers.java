@@ -34,14 +34,12 @@ final class Drivers {
         }
         return Response.json(
                 200,
-                new Found(
-                        store.nearest(center, limit).stream()
-                                .map(driver ->
-                                        new Nearby(
-                                                driver.id(),
-                                                driver.lat(),
-                                                driver.lon(),
-                                                Math.round(center.metersTo(driver.position()))))
-                                .toList()));
+                new Found(store.nearest(center, limit).stream()
+                        .map(driver -> new Nearby(
+                                driver.id(),
+                                driver.lat(),
+                                driver.lon(),
+                                Math.round(center.metersTo(driver.position()))))
+                        .toList()));
     }
 }

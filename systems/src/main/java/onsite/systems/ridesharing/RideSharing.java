@@ -21,54 +21,24 @@ public final class RideSharing {
         var drivers = new Drivers(store);
         var dispatch = new Dispatch(store);
 
-        var server =
-                JsonServer.start(
-                        instance.port(),
-                        routes -> {
-                            routes.get("/", FrontPage.of("ride-sharing"));
-                            routes.put(
-                                    "/drivers/{id}/location",
-                                    http ->
-                                            JsonServer.send(
-                                                    http,
-                                                    drivers.move(
-                                                            http.pathParam("id"),
-                                                            JsonServer.read(http, Place.class))));
-                            routes.get(
-                                    "/drivers/nearby",
-                                    http -> {
-                                        var center =
-                                                new Place(number(http, "lat"), number(http, "lon"));
-                                        Double limit = number(http, "limit");
-                                        JsonServer.send(
-                                                http,
-                                                drivers.nearby(
-                                                        center.position("The address"),
-                                                        (int)
-                                                                (limit == null
-                                                                        ? DEFAULT_LIMIT
-                                                                        : limit)));
-                                    });
-                            routes.post(
-                                    "/rides",
-                                    http ->
-                                            JsonServer.send(
-                                                    http,
-                                                    dispatch.request(
-                                                            JsonServer.read(
-                                                                    http,
-                                                                    Dispatch.Request.class))));
-                            routes.get(
-                                    "/rides/{id}",
-                                    http ->
-                                            JsonServer.send(
-                                                    http, dispatch.describe(http.pathParam("id"))));
-                            routes.post(
-                                    "/rides/{id}/complete",
-                                    http ->
-                                            JsonServer.send(
-                                                    http, dispatch.complete(http.pathParam("id"))));
-                        });
+        var server = JsonServer.start(instance.port(), routes -> {
+            routes.get("/", FrontPage.of("ride-sharing"));
+            routes.put(
+                    "/drivers/{id}/location",
+                    http -> JsonServer.send(
+                            http, drivers.move(http.pathParam("id"), JsonServer.read(http, Place.class))));
+            routes.get("/drivers/nearby", http -> {
+                var center = new Place(number(http, "lat"), number(http, "lon"));
+                Double limit = number(http, "limit");
+                JsonServer.send(http, drivers.nearby(center.position("The address"), (int)
+                        (limit == null ? DEFAULT_LIMIT : limit)));
+            });
+            routes.post(
+                    "/rides",
+                    http -> JsonServer.send(http, dispatch.request(JsonServer.read(http, Dispatch.Request.class))));
+            routes.get("/rides/{id}", http -> JsonServer.send(http, dispatch.describe(http.pathParam("id"))));
+            routes.post("/rides/{id}/complete", http -> JsonServer.send(http, dispatch.complete(http.pathParam("id"))));
+        });
 
         instance.run(
                 Map.of(

@@ -26,9 +26,7 @@ final class RideStore {
     RideStore(Database database) {
         this.database = database;
         database.jdbi().registerRowMapper(ConstructorMapper.factory(Ride.class));
-        database.write(db ->
-                db.createScript(
-                                """
+        database.write(db -> db.createScript("""
                                 CREATE TABLE IF NOT EXISTS drivers (id TEXT PRIMARY KEY,
                                     lat DOUBLE PRECISION, lon DOUBLE PRECISION, geohash BIGINT, ride TEXT);
                                 CREATE INDEX IF NOT EXISTS drivers_by_place ON drivers (geohash);
@@ -36,63 +34,42 @@ final class RideStore {
                                     WHERE ride IS NOT NULL;
                                 CREATE TABLE IF NOT EXISTS rides (id TEXT PRIMARY KEY, rider TEXT, driver TEXT,
                                     eta_seconds BIGINT, price DECIMAL(10, 2), completed BOOLEAN);
-                                """)
-                        .execute());
+                                """).execute());
     }
 
     /// Stores where drivers are now. One transaction, however many they are.
     void move(List<Driver> drivers) {
-        var move =
-                new Sql(
-                        """
+        var move = new Sql("""
                         INSERT INTO drivers VALUES (?, ?, ?, ?, NULL) ON CONFLICT (id) DO UPDATE
                         SET lat = excluded.lat, lon = excluded.lon, geohash = excluded.geohash\
                         """);
         // In the same order on all servers. Otherwise, two of them could lock a driver each and
         // wait for the other's forever.
-        var rows =
-                drivers.stream()
-                        .sorted(Comparator.comparing(Driver::id))
-                        .map(driver ->
-                                List.<Object>of(
-                                        driver.id(),
-                                        driver.lat(),
-                                        driver.lon(),
-                                        Geohash.of(driver.position())))
-                        .toList();
+        var rows = drivers.stream()
+                .sorted(Comparator.comparing(Driver::id))
+                .map(driver -> List.<Object>of(driver.id(), driver.lat(), driver.lon(), Geohash.of(driver.position())))
+                .toList();
         database.write(db -> move.executeAll(db, rows));
     }
 
     /// The nearest drivers without a ride.
     List<Driver> nearest(Position center, int limit) {
         return Geohash.nearest(
-                center,
-                limit,
-                level,
-                Driver::position,
-                cells -> select("id, lat, lon", cells, "ride IS NULL", DRIVER));
+                center, limit, level, Driver::position, cells -> select("id, lat, lon", cells, "ride IS NULL", DRIVER));
     }
 
     Supply supply(List<Geohash.Range> cells) {
-        return select("count(*) AS drivers, count(ride) AS busy", cells, "TRUE", SUPPLY).getFirst();
+        return select("count(*) AS drivers, count(ride) AS busy", cells, "TRUE", SUPPLY)
+                .getFirst();
     }
 
     // One statement for all cells. With nine, a driver could cross a border in between and be
     // found twice, or never.
-    private <T> List<T> select(
-            String columns, List<Geohash.Range> cells, String condition, Sql.Row<T> row) {
-        String inCells =
-                cells.stream()
-                        .map(each -> "geohash BETWEEN " + each.first() + " AND " + each.last())
-                        .collect(Collectors.joining(" OR "));
-        var query =
-                new Sql(
-                        "SELECT "
-                                + columns
-                                + " FROM drivers WHERE ("
-                                + inCells
-                                + ") AND "
-                                + condition);
+    private <T> List<T> select(String columns, List<Geohash.Range> cells, String condition, Sql.Row<T> row) {
+        String inCells = cells.stream()
+                .map(each -> "geohash BETWEEN " + each.first() + " AND " + each.last())
+                .collect(Collectors.joining(" OR "));
+        var query = new Sql("SELECT " + columns + " FROM drivers WHERE (" + inCells + ") AND " + condition);
         return database.read(db -> query.list(db, row));
     }
 
@@ -104,11 +81,7 @@ final class RideStore {
         String condition = careful ? " AND ride IS NULL" : "";
         return database.write(db -> {
             boolean free =
-                    1
-                            == db.execute(
-                                    "UPDATE drivers SET ride = ? WHERE id = ?" + condition,
-                                    ride.id(),
-                                    ride.driver());
+                    1 == db.execute("UPDATE drivers SET ride = ? WHERE id = ?" + condition, ride.id(), ride.driver());
             if (free) {
                 db.execute(
                         "INSERT INTO rides VALUES (?, ?, ?, ?, ?, FALSE)",
@@ -132,8 +105,9 @@ final class RideStore {
     }
 
     Optional<Ride> find(String ride) {
-        return database.read(db ->
-                db.select("SELECT * FROM rides WHERE id = ?", ride).mapTo(Ride.class).findOne());
+        return database.read(db -> db.select("SELECT * FROM rides WHERE id = ?", ride)
+                .mapTo(Ride.class)
+                .findOne());
     }
 
     /// Where searches begin: see [Geohash#nearest].

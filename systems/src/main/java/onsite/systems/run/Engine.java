@@ -94,16 +94,14 @@ public enum Engine {
     }
 
     /// Runs `engines.sh`, and waits until it has had its effect.
-    static boolean script(List<String> arguments, BooleanSupplier done)
-            throws IOException, InterruptedException {
+    static boolean script(List<String> arguments, BooleanSupplier done) throws IOException, InterruptedException {
         Path log = Files.createTempFile("onsite-engines", ".log");
         var command = new ArrayList<>(List.of("sh", "-s"));
         command.addAll(arguments);
-        Process shell =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        Process shell = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try (InputStream script = Engine.class.getResourceAsStream("engines.sh");
                 var input = shell.getOutputStream()) {
             script.transferTo(input);

@@ -36,8 +36,7 @@ public record Example(String intro, String command, String answer, String next) 
                 .map(line -> {
                     String body = line.group(3) == null ? "" : line.group(3);
                     String usual = body.isEmpty() ? "GET" : "POST";
-                    return new Request(
-                            line.group(1) == null ? usual : line.group(1), line.group(2), body);
+                    return new Request(line.group(1) == null ? usual : line.group(1), line.group(2), body);
                 })
                 .toList();
     }

@@ -12,17 +12,15 @@ public final class FrontPage {
         return http -> {
             SystemGuide guide = SystemGuide.find(slug).orElseThrow();
             Example example = guide.example();
-            var facts =
-                    new ObjectMapper()
-                            .createObjectNode()
-                            .put("intro", example.intro())
-                            .put("next", example.next())
-                            .putPOJO("requests", example.requests());
-            http.html(
-                    SystemGuide.source("onsite.systems.run.front.html")
-                            .orElseThrow()
-                            .replace("NAME", guide.name())
-                            .replace("FACTS", facts.toString().replace("<", "\\u003c")));
+            var facts = new ObjectMapper()
+                    .createObjectNode()
+                    .put("intro", example.intro())
+                    .put("next", example.next())
+                    .putPOJO("requests", example.requests());
+            http.html(SystemGuide.source("onsite.systems.run.front.html")
+                    .orElseThrow()
+                    .replace("NAME", guide.name())
+                    .replace("FACTS", facts.toString().replace("<", "\\u003c")));
         };
     }
 }

@@ -92,8 +92,7 @@ public final class Instance {
     public String engine(Engine engine) {
         int port = enginePorts.getOrDefault(engine, engine.port());
         if (!Engine.listens(port)) {
-            throw refuse(
-                    engine.title() + " isn't running. Start it: ./onsite system engines start");
+            throw refuse(engine.title() + " isn't running. Start it: ./onsite system engines start");
         }
         return engine.address(port);
     }
@@ -106,9 +105,7 @@ public final class Instance {
 
     /// A database that all servers share: a SQLite file, or PostgreSQL if [#real].
     public Database database() {
-        return real
-                ? Database.postgres(engine(Engine.POSTGRESQL), space())
-                : Database.sqlite(data.resolve("data.db"));
+        return real ? Database.postgres(engine(Engine.POSTGRESQL), space()) : Database.sqlite(data.resolve("data.db"));
     }
 
     /// An option of this system, such as `fanout` for `--fanout write`.
@@ -144,8 +141,7 @@ public final class Instance {
         var lines = new Scanner(System.in, StandardCharsets.UTF_8);
         while (lines.hasNextLine()) {
             String[] words = lines.nextLine().split(" ");
-            Optional.ofNullable(faults.get(words[0]))
-                    .ifPresent(fault -> fault.accept(Integer.parseInt(words[1])));
+            Optional.ofNullable(faults.get(words[0])).ifPresent(fault -> fault.accept(Integer.parseInt(words[1])));
         }
         System.exit(0); // whoever started this process is gone, or wants it to stop
     }

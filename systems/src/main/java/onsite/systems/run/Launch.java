@@ -9,8 +9,7 @@ import java.util.Map;
 /// @param data a folder that exists or can be created
 /// @param real use PostgreSQL, Redis and RabbitMQ instead of what is embedded
 /// @param options the system's own, such as `fanout` and `write` for `--fanout write`
-public record Launch(
-        int port, int instances, Path data, boolean real, Map<String, String> options) {
+public record Launch(int port, int instances, Path data, boolean real, Map<String, String> options) {
     public static final int INSTANCES_MAX = 16;
 
     public Launch {

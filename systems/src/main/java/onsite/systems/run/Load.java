@@ -17,8 +17,7 @@ public final class Load implements AutoCloseable {
     /// What happened in one second. Latencies are those of requests that succeeded.
     ///
     /// @param rejected how many of those that failed got the status 429
-    public record Second(
-            long succeeded, long failed, long rejected, double medianMillis, double p99Millis) {
+    public record Second(long succeeded, long failed, long rejected, double medianMillis, double p99Millis) {
         /// A second without rejections.
         public Second(long succeeded, long failed, double medianMillis, double p99Millis) {
             this(succeeded, failed, 0, medianMillis, p99Millis);

@@ -164,10 +164,9 @@ public final class LoadBalancer implements AutoCloseable {
 
         private void write(ByteBuffer bytes) throws IOException {
             channel.write(bytes);
-            unsent =
-                    bytes.hasRemaining()
-                            ? ByteBuffer.allocate(bytes.remaining()).put(bytes).flip()
-                            : null;
+            unsent = bytes.hasRemaining()
+                    ? ByteBuffer.allocate(bytes.remaining()).put(bytes).flip()
+                    : null;
         }
 
         /// Tells the selector what both ends are waiting for.

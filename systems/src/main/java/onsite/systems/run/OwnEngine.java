@@ -29,12 +29,10 @@ public final class OwnEngine implements AutoCloseable {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         // Below the ports that the operating system gives to outgoing connections
         int first = ThreadLocalRandom.current().nextInt(14_000, 17_000);
-        port =
-                IntStream.iterate(first, each -> each + PORTS)
-                        .filter(each ->
-                                IntStream.range(each, each + PORTS).allMatch(RunningSystem::isFree))
-                        .findFirst()
-                        .orElseThrow();
+        port = IntStream.iterate(first, each -> each + PORTS)
+                .filter(each -> IntStream.range(each, each + PORTS).allMatch(RunningSystem::isFree))
+                .findFirst()
+                .orElseThrow();
     }
 
     /// Whether this machine has Debian's packages of all engines.
@@ -84,7 +82,8 @@ public final class OwnEngine implements AutoCloseable {
             return;
         }
         try (var files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+            files.sorted(Comparator.reverseOrder())
+                    .forEach(file -> file.toFile().delete());
         }
     }
 }

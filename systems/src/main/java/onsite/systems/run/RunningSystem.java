@@ -42,8 +42,7 @@ public final class RunningSystem implements AutoCloseable {
 
     private static final int PRIVATE_PORTS = 20_000;
     private static final int ATTEMPTS_MAX = 4;
-    private static final Backoff BACKOFF =
-            new Backoff(Duration.ofMillis(100), Duration.ofMillis(500), new Random());
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofMillis(500), new Random());
 
     private final SystemGuide guide;
     private final Launch launch;
@@ -58,7 +57,8 @@ public final class RunningSystem implements AutoCloseable {
         this.guide = guide;
         this.launch = launch;
         this.ports = ports;
-        this.servers = IntStream.range(0, launch.instances()).mapToObj(this::server).toList();
+        this.servers =
+                IntStream.range(0, launch.instances()).mapToObj(this::server).toList();
     }
 
     private ServerProcess server(int number) {
@@ -68,14 +68,12 @@ public final class RunningSystem implements AutoCloseable {
     }
 
     /// Returns once all servers are warm and ready. Until then, the load balancer doesn't listen.
-    public static RunningSystem start(SystemGuide guide, Launch launch)
-            throws IOException, StartFailed {
+    public static RunningSystem start(SystemGuide guide, Launch launch) throws IOException, StartFailed {
         return start(guide, launch, false);
     }
 
     /// Like [#start], but if the port of `launch` is in use, it moves on to a higher one.
-    public static RunningSystem startOnFreePort(SystemGuide guide, Launch launch)
-            throws IOException, StartFailed {
+    public static RunningSystem startOnFreePort(SystemGuide guide, Launch launch) throws IOException, StartFailed {
         return start(guide, launch, true);
     }
 
@@ -89,8 +87,7 @@ public final class RunningSystem implements AutoCloseable {
             try {
                 return attempt(guide, mayMove ? moved(launch, usable) : launch, usable);
             } catch (PortTaken e) {
-                boolean needed =
-                        !mayMove && (e.port == launch.port() || !isBalanced(guide, launch));
+                boolean needed = !mayMove && (e.port == launch.port() || !isBalanced(guide, launch));
                 if (needed || attempt == ATTEMPTS_MAX) {
                     throw e;
                 }
@@ -102,11 +99,10 @@ public final class RunningSystem implements AutoCloseable {
 
     private static Launch moved(Launch launch, IntPredicate usable) {
         int count = launch.instances();
-        int port =
-                IntStream.iterate(launch.port(), first -> first + Math.ceilDiv(count, 10) * 10)
-                        .filter(first -> IntStream.range(first, first + count).allMatch(usable))
-                        .findFirst()
-                        .orElseThrow();
+        int port = IntStream.iterate(launch.port(), first -> first + Math.ceilDiv(count, 10) * 10)
+                .filter(first -> IntStream.range(first, first + count).allMatch(usable))
+                .findFirst()
+                .orElseThrow();
         return new Launch(port, count, launch.data(), launch.real(), launch.options());
     }
 
@@ -122,12 +118,11 @@ public final class RunningSystem implements AutoCloseable {
             throw new StartFailed("Can't create the folder " + launch.data() + " for its data.");
         }
         boolean balanced = isBalanced(guide, launch);
-        List<Integer> ports =
-                balanced
-                        ? privatePorts(launch, usable)
-                        : IntStream.range(0, launch.instances())
-                                .mapToObj(i -> launch.port() + i)
-                                .toList();
+        List<Integer> ports = balanced
+                ? privatePorts(launch, usable)
+                : IntStream.range(0, launch.instances())
+                        .mapToObj(i -> launch.port() + i)
+                        .toList();
         for (int port : balanced ? List.of(launch.port()) : ports) {
             if (!isFree(port)) {
                 throw new PortTaken(port);

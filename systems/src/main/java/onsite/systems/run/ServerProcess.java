@@ -17,18 +17,17 @@ final class ServerProcess {
 
     /// Only the first of Java's two compilers. The second makes faster code, but it works on that
     /// for minutes, in every server, on the cores that the requests need.
-    private static final List<String> OPTIONS =
-            List.of(
-                    "-XX:TieredStopAtLevel=1",
-                    // While many methods wait for the compiler, Java raises the bar for more, and
-                    // drops some from the queue. A busy server would stay cold for much longer.
-                    "-XX:Tier3LoadFeedback=1000",
-                    "-XX:TieredCompileTaskTimeout=60000",
-                    "-XX:+UseSerialGC",
-                    "-Xms64m",
-                    "-Xmx256m",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow");
+    private static final List<String> OPTIONS = List.of(
+            "-XX:TieredStopAtLevel=1",
+            // While many methods wait for the compiler, Java raises the bar for more, and
+            // drops some from the queue. A busy server would stay cold for much longer.
+            "-XX:Tier3LoadFeedback=1000",
+            "-XX:TieredCompileTaskTimeout=60000",
+            "-XX:+UseSerialGC",
+            "-Xms64m",
+            "-Xmx256m",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow");
 
     /// A process that a signal ends exits with 128 plus its number.
     private static final int KILLED = 128 + 9;
@@ -54,16 +53,15 @@ final class ServerProcess {
     /// the same class path and use many of the same libraries, so both speed up their start, too.
     static List<String> inherited(List<String> ours) {
         return ours.stream()
-                .filter(option ->
-                        option.startsWith("-XX:AOTCache=")
-                                || option.startsWith("-Dorg.sqlite.lib.path="))
+                .filter(option -> option.startsWith("-XX:AOTCache=") || option.startsWith("-Dorg.sqlite.lib.path="))
                 .toList();
     }
 
     synchronized void start() throws IOException {
         ready = false;
-        process =
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
     }
 
     void awaitReady() throws IOException, StartFailed {

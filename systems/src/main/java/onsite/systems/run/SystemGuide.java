@@ -36,8 +36,7 @@ public record SystemGuide(String slug, String text) {
     /// @param watch what to look at, and when; in `README.md`, the line that begins with `Watch:`
     /// @param setup what to type, such as `load 500` and `slow 200`, while all other faults are
     ///   off; the line that begins with `Type:`. Empty if the switches can't do it
-    public record Experiment(
-            String question, String watch, String explanation, List<String> setup) {
+    public record Experiment(String question, String watch, String explanation, List<String> setup) {
         public Experiment {
             setup = List.copyOf(setup);
         }
@@ -54,29 +53,24 @@ public record SystemGuide(String slug, String text) {
     /// Each server has one of these.
     public static final Set<String> ONE_PER_SERVER = Set.of("Servers", "Nodes", "Shards");
 
-    private static final List<String> ALL =
-            List.of(
-                    "url-shortener",
-                    "news-feed",
-                    "chat",
-                    "video-streaming",
-                    "ride-sharing",
-                    "distributed-cache",
-                    "rate-limiter",
-                    "search-engine");
+    private static final List<String> ALL = List.of(
+            "url-shortener",
+            "news-feed",
+            "chat",
+            "video-streaming",
+            "ride-sharing",
+            "distributed-cache",
+            "rate-limiter",
+            "search-engine");
 
     private static final Pattern FAULT =
-            Pattern.compile(
-                    "(?m)^\\| ([^|`]+?) +\\| `([^`]+)` +\\| `([^`]+)` +"
-                            + "\\| ([^|:]+): ([^|]+?) +\\|$");
+            Pattern.compile("(?m)^\\| ([^|`]+?) +\\| `([^`]+)` +\\| `([^`]+)` +" + "\\| ([^|:]+): ([^|]+?) +\\|$");
     private static final Pattern PARTS = Pattern.compile("(?m)^ {4}(\\S.* → .*)$");
     private static final Pattern PORTS = Pattern.compile("\\b808([1-3])\\b");
     private static final Pattern LOAD = Pattern.compile("`load (\\d+)`");
     private static final Pattern OPTION = Pattern.compile("--(\\w+) (\\S+)");
-    private static final Pattern EXPERIMENT =
-            Pattern.compile(
-                    "(?s)\\*\\*\\d+\\. (.+?)\\*\\*\\n(Type: [^\\n]+\\n|)Watch: (.+?)\\n\\n"
-                            + "(.+?)(?=\\n\\n\\*\\*\\d|\\z)");
+    private static final Pattern EXPERIMENT = Pattern.compile(
+            "(?s)\\*\\*\\d+\\. (.+?)\\*\\*\\n(Type: [^\\n]+\\n|)Watch: (.+?)\\n\\n" + "(.+?)(?=\\n\\n\\*\\*\\d|\\z)");
     private static final Pattern COMMAND = Pattern.compile("`([^`]+)`");
 
     /// The systems that exist.
@@ -99,13 +93,11 @@ public record SystemGuide(String slug, String text) {
                 return Optional.of(new String(packed.readAllBytes(), StandardCharsets.UTF_8));
             }
             // An IDE compiles classes without copying their source.
-            Path classes =
-                    Path.of(
-                            SystemGuide.class
-                                    .getProtectionDomain()
-                                    .getCodeSource()
-                                    .getLocation()
-                                    .toURI());
+            Path classes = Path.of(SystemGuide.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
             Path edited = classes.resolve("../../src/main/java").resolve(file);
             return Files.exists(edited) ? Optional.of(Files.readString(edited)) : Optional.empty();
         } catch (IOException e) {
@@ -134,8 +126,10 @@ public record SystemGuide(String slug, String text) {
 
     /// The system's own options in the experiments, such as `fanout` and `write`.
     public Map<String, String> options() {
-        String command =
-                text.lines().filter(line -> line.contains(" --instances 3")).findFirst().orElse("");
+        String command = text.lines()
+                .filter(line -> line.contains(" --instances 3"))
+                .findFirst()
+                .orElse("");
         return OPTION.matcher(command)
                 .results()
                 .filter(option -> !option.group(1).equals("instances"))
@@ -190,21 +184,13 @@ public record SystemGuide(String slug, String text) {
     public SystemGuide on(int port) {
         return new SystemGuide(
                 slug,
-                PORTS.matcher(text)
-                        .replaceAll(each ->
-                                String.valueOf(port + Integer.parseInt(each.group(1)) - 1)));
+                PORTS.matcher(text).replaceAll(each -> String.valueOf(port + Integer.parseInt(each.group(1)) - 1)));
     }
 
     public List<Fault> faults() {
         return FAULT.matcher(section("Break it"))
                 .results()
-                .map(row ->
-                        new Fault(
-                                row.group(1),
-                                row.group(2),
-                                row.group(3),
-                                row.group(4),
-                                row.group(5)))
+                .map(row -> new Fault(row.group(1), row.group(2), row.group(3), row.group(4), row.group(5)))
                 .toList();
     }
 
@@ -212,15 +198,14 @@ public record SystemGuide(String slug, String text) {
         return EXPERIMENT
                 .matcher(section("Break it"))
                 .results()
-                .map(each ->
-                        new Experiment(
-                                oneLine(each.group(1)),
-                                oneLine(each.group(3)),
-                                oneLine(each.group(4)),
-                                COMMAND.matcher(each.group(2))
-                                        .results()
-                                        .map(command -> command.group(1))
-                                        .toList()))
+                .map(each -> new Experiment(
+                        oneLine(each.group(1)),
+                        oneLine(each.group(3)),
+                        oneLine(each.group(4)),
+                        COMMAND.matcher(each.group(2))
+                                .results()
+                                .map(command -> command.group(1))
+                                .toList()))
                 .toList();
     }
 

@@ -100,14 +100,14 @@ public record WarmUp(int servers, Cast clients) {
         } else {
             failure.printStackTrace();
             String why = cause.getClass().getSimpleName() + ": " + cause.getMessage();
-            System.out.println(
-                    Instance.FAILED + "A server crashed (" + SystemGuide.oneLine(why) + ").");
+            System.out.println(Instance.FAILED + "A server crashed (" + SystemGuide.oneLine(why) + ").");
         }
     }
 
     static WarmUp of(Class<?> server) throws ReflectiveOperationException {
-        return (WarmUp)
-                Class.forName(server.getPackageName() + ".Clients").getField("WARM_UP").get(null);
+        return (WarmUp) Class.forName(server.getPackageName() + ".Clients")
+                .getField("WARM_UP")
+                .get(null);
     }
 
     /// @param folder is deleted before and after
@@ -133,17 +133,14 @@ public record WarmUp(int servers, Cast clients) {
         }
     }
 
-    private static void send(Traffic traffic, long deadline)
-            throws InterruptedException, ExecutionException {
+    private static void send(Traffic traffic, long deadline) throws InterruptedException, ExecutionException {
         var sent = new AtomicInteger();
-        Callable<Boolean> caller =
-                () -> {
-                    while (sent.getAndIncrement()
-                            < (System.nanoTime() < deadline ? REQUESTS_MAX : REQUESTS_MIN)) {
-                        traffic.request(false);
-                    }
-                    return true;
-                };
+        Callable<Boolean> caller = () -> {
+            while (sent.getAndIncrement() < (System.nanoTime() < deadline ? REQUESTS_MAX : REQUESTS_MIN)) {
+                traffic.request(false);
+            }
+            return true;
+        };
         try (var callers = Executors.newFixedThreadPool(CALLERS)) {
             for (var done : callers.invokeAll(Collections.nCopies(CALLERS, caller))) {
                 done.get();

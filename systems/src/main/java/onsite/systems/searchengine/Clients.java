@@ -17,8 +17,7 @@ import onsite.systems.run.WarmUp;
 /// Everybody searches for two words that follow each other in some document. Before the first
 /// search, we store 2,000 documents.
 public final class Clients implements Traffic {
-    public static final WarmUp WARM_UP =
-            new WarmUp(2, ports -> new Clients(ports, JavaComments.substitutes(20)));
+    public static final WarmUp WARM_UP = new WarmUp(2, ports -> new Clients(ports, JavaComments.substitutes(20)));
 
     private static final int DOCUMENTS = 2_000;
     private static final int WRITERS = 32;
@@ -31,16 +30,15 @@ public final class Clients implements Traffic {
         this(ports, JavaComments.read(DOCUMENTS));
     }
 
-    private Clients(List<Integer> ports, List<Document> documents)
-            throws IOException, InterruptedException {
-        texts =
-                documents.stream()
-                        .map(document -> Words.of(document.text()))
-                        .filter(words -> words.size() > 1)
-                        .toList();
+    private Clients(List<Integer> ports, List<Document> documents) throws IOException, InterruptedException {
+        texts = documents.stream()
+                .map(document -> Words.of(document.text()))
+                .filter(words -> words.size() > 1)
+                .toList();
         http = new Caller(ports.getFirst());
         try (var writers = Executors.newFixedThreadPool(WRITERS)) {
-            for (var stored : writers.invokeAll(documents.stream().map(this::storing).toList())) {
+            for (var stored :
+                    writers.invokeAll(documents.stream().map(this::storing).toList())) {
                 stored.get();
             }
         } catch (ExecutionException e) {
@@ -50,8 +48,7 @@ public final class Clients implements Traffic {
 
     private Callable<byte[]> storing(Document document) {
         var content = new Search.NewDocument(document.title(), document.text());
-        return () ->
-                http.send("PUT", "/documents/" + document.id(), json.writeValueAsBytes(content));
+        return () -> http.send("PUT", "/documents/" + document.id(), json.writeValueAsBytes(content));
     }
 
     @Override

@@ -14,8 +14,7 @@ import onsite.systems.run.SystemGuide;
 /// their source along.
 public final class JavaComments {
     private static final Path SOURCE = Path.of(System.getProperty("java.home"), "lib", "src.zip");
-    private static final Pattern COMMENT =
-            Pattern.compile("(?s)/\\*\\*(.{100,}?)\\*/\\s*(?:@\\w+\\s*)*([^\\n{;]+)");
+    private static final Pattern COMMENT = Pattern.compile("(?s)/\\*\\*(.{100,}?)\\*/\\s*(?:@\\w+\\s*)*([^\\n{;]+)");
 
     private JavaComments() {}
 
@@ -51,17 +50,15 @@ public final class JavaComments {
                     continue;
                 }
                 String name = file.getName().replaceAll(".*/|\\.java", "");
-                String code =
-                        new String(zip.getInputStream(file).readAllBytes(), StandardCharsets.UTF_8);
+                String code = new String(zip.getInputStream(file).readAllBytes(), StandardCharsets.UTF_8);
                 var comments = COMMENT.matcher(code);
                 while (comments.find() && documents.size() < max) {
                     String text = comments.group(1).replaceAll("(?m)^\\s*\\*|<[^>]*>", "");
-                    documents.add(
-                            new Document(
-                                    name + "-" + documents.size(),
-                                    name + ": " + comments.group(2).strip(),
-                                    text.strip(),
-                                    0));
+                    documents.add(new Document(
+                            name + "-" + documents.size(),
+                            name + ": " + comments.group(2).strip(),
+                            text.strip(),
+                            0));
                 }
             }
         }

@@ -59,10 +59,7 @@ final class OwnShard implements Shard {
             return; // another server is writing this line right now, and it isn't one of ours
         }
         if (numberOf(document.id(), servers) == number) {
-            documents.merge(
-                    document.id(),
-                    document,
-                    (one, other) -> one.version() > other.version() ? one : other);
+            documents.merge(document.id(), document, (one, other) -> one.version() > other.version() ? one : other);
         }
     }
 
@@ -70,10 +67,7 @@ final class OwnShard implements Shard {
     public synchronized void put(Document document) {
         Document before = documents.get(document.id());
         // The clock may jump back, but the newest version must stay the newest.
-        long version =
-                before == null
-                        ? document.version()
-                        : Math.max(document.version(), before.version() + 1);
+        long version = before == null ? document.version() : Math.max(document.version(), before.version() + 1);
         var stored = new Document(document.id(), document.title(), document.text(), version);
         try {
             log.append(json.writeValueAsString(stored));
@@ -103,17 +97,16 @@ final class OwnShard implements Shard {
         LockSupport.parkNanos(delay.toNanos());
         var words = new HashSet<>(question.query().words());
         var matches = index.search(question.query(), question.collection(), question.limit());
-        var hits =
-                matches.hits().stream()
-                        .map(hit -> {
-                            Document document = Objects.requireNonNull(documents.get(hit.id()));
-                            return new Hit(
-                                    hit.id(),
-                                    document.title(),
-                                    hit.score(),
-                                    Objects.requireNonNull(snippets.get(hit.id())).around(words));
-                        })
-                        .toList();
+        var hits = matches.hits().stream()
+                .map(hit -> {
+                    Document document = Objects.requireNonNull(documents.get(hit.id()));
+                    return new Hit(
+                            hit.id(),
+                            document.title(),
+                            hit.score(),
+                            Objects.requireNonNull(snippets.get(hit.id())).around(words));
+                })
+                .toList();
         return new Results(matches.total(), hits);
     }
 

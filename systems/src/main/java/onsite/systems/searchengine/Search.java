@@ -82,18 +82,13 @@ final class Search {
         int limit = limitText == null ? 10 : Integer.parseInt(limitText);
 
         var collection =
-                askAll(shard -> shard.statistics(query.words())).stream()
-                        .reduce(Statistics.NONE, Statistics::plus);
+                askAll(shard -> shard.statistics(query.words())).stream().reduce(Statistics.NONE, Statistics::plus);
         var results = askAll(shard -> shard.search(new Shard.Question(query, collection, limit)));
-        var best =
-                results.stream()
-                        .flatMap(each -> each.hits().stream())
-                        .sorted(
-                                Comparator.comparingDouble(Shard.Hit::score)
-                                        .reversed()
-                                        .thenComparing(Shard.Hit::id))
-                        .limit(limit)
-                        .toList();
+        var best = results.stream()
+                .flatMap(each -> each.hits().stream())
+                .sorted(Comparator.comparingDouble(Shard.Hit::score).reversed().thenComparing(Shard.Hit::id))
+                .limit(limit)
+                .toList();
         int total = results.stream().mapToInt(Shard.Results::total).sum();
         return Response.json(200, new Found(total, best, results.size() < shards.size()));
     }
@@ -110,13 +105,12 @@ final class Search {
                 .flatMap(List::stream)
                 .forEach(each -> popularity.merge(each.word(), each.popularity(), Integer::sum));
         String before = String.join(" ", words.subList(0, words.size() - 1));
-        var best =
-                popularity.entrySet().stream()
-                        .map(each -> new Trie.Completion(each.getKey(), each.getValue()))
-                        .sorted(Trie.Completion.MOST_POPULAR_FIRST)
-                        .limit(Trie.COMPLETIONS)
-                        .map(each -> (before + " " + each.word()).strip())
-                        .toList();
+        var best = popularity.entrySet().stream()
+                .map(each -> new Trie.Completion(each.getKey(), each.getValue()))
+                .sorted(Trie.Completion.MOST_POPULAR_FIRST)
+                .limit(Trie.COMPLETIONS)
+                .map(each -> (before + " " + each.word()).strip())
+                .toList();
         return Response.json(200, new Suggestions(best));
     }
 
@@ -126,13 +120,10 @@ final class Search {
         var asked = new ArrayList<Asked<T>>();
         for (int i = 0; i < shards.size(); i++) {
             Shard shard = shards.get(i);
-            breakers.get(i)
-                    .begin()
-                    .ifPresent(call -> {
-                        var reply =
-                                CompletableFuture.supplyAsync(() -> question.apply(shard), threads);
-                        asked.add(new Asked<>(reply, call));
-                    });
+            breakers.get(i).begin().ifPresent(call -> {
+                var reply = CompletableFuture.supplyAsync(() -> question.apply(shard), threads);
+                asked.add(new Asked<>(reply, call));
+            });
         }
         long deadline = System.nanoTime() + patience.toNanos();
         var arrived = new ArrayList<T>();
@@ -152,12 +143,8 @@ final class Search {
 
     /// Whether to stop asking shards that fail again and again, and only try them now and then.
     void skipFailing(int on) {
-        var settings =
-                new CircuitBreaker.Settings(
-                        on > 0 ? 5 : Integer.MAX_VALUE,
-                        Duration.ofSeconds(10),
-                        Duration.ofSeconds(5),
-                        1);
+        var settings = new CircuitBreaker.Settings(
+                on > 0 ? 5 : Integer.MAX_VALUE, Duration.ofSeconds(10), Duration.ofSeconds(5), 1);
         breakers = shards.stream().map(_ -> new CircuitBreaker(settings, clock)).toList();
     }
 

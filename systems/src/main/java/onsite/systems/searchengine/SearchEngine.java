@@ -27,21 +27,13 @@ public final class SearchEngine {
         }
         var search = new Search(shards, Clock.systemUTC());
 
-        var server =
-                JsonServer.start(
-                        instance.port(),
-                        routes -> {
-                            routes.get("/", FrontPage.of("search-engine"));
-                            routes.put("/documents/{id}", request -> put(request, search));
-                            routes.get("/search", request -> search(request, search));
-                            routes.get(
-                                    "/suggest",
-                                    request ->
-                                            JsonServer.send(
-                                                    request,
-                                                    search.suggest(request.queryParam("q"))));
-                            routes.post("/shard/{method}", request -> serve(request, own));
-                        });
+        var server = JsonServer.start(instance.port(), routes -> {
+            routes.get("/", FrontPage.of("search-engine"));
+            routes.put("/documents/{id}", request -> put(request, search));
+            routes.get("/search", request -> search(request, search));
+            routes.get("/suggest", request -> JsonServer.send(request, search.suggest(request.queryParam("q"))));
+            routes.post("/shard/{method}", request -> serve(request, own));
+        });
         instance.run(
                 Map.of(
                         // One slow server is more interesting than three.
@@ -74,18 +66,16 @@ public final class SearchEngine {
 
     /// What a [RemoteShard] asks.
     private static void serve(Context http, OwnShard own) {
-        Object answer =
-                switch (http.pathParam("method")) {
-                    case "put" -> {
-                        own.put(JsonServer.read(http, Document.class));
-                        yield List.of();
-                    }
-                    case "statistics" ->
-                            own.statistics(List.of(JsonServer.read(http, String[].class)));
-                    case "search" -> own.search(JsonServer.read(http, Shard.Question.class));
-                    case "complete" -> own.complete(JsonServer.read(http, String[].class)[0]);
-                    default -> throw new NotFoundResponse();
-                };
+        Object answer = switch (http.pathParam("method")) {
+            case "put" -> {
+                own.put(JsonServer.read(http, Document.class));
+                yield List.of();
+            }
+            case "statistics" -> own.statistics(List.of(JsonServer.read(http, String[].class)));
+            case "search" -> own.search(JsonServer.read(http, Shard.Question.class));
+            case "complete" -> own.complete(JsonServer.read(http, String[].class)[0]);
+            default -> throw new NotFoundResponse();
+        };
         JsonServer.send(http, Response.json(200, answer));
     }
 }

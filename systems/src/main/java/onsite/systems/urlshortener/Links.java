@@ -13,7 +13,10 @@ final class Links {
     /// What a caller sends. Everything but the URL is optional.
     ///
     /// @param expiresIn in seconds
-    record Request(@Nullable URI url, @Nullable String alias, @Nullable Integer expiresIn) {}
+    record Request(
+            @Nullable URI url,
+            @Nullable String alias,
+            @Nullable Integer expiresIn) {}
 
     record Created(String code, String shortUrl) {}
 
@@ -80,13 +83,10 @@ final class Links {
     Response describe(String code) {
         clicks.flush(); // other servers may still hold up to a second of clicks
         return store.find(code)
-                .map(link ->
-                        Response.json(
-                                200,
-                                new Description(
-                                        link.url(),
-                                        store.clicks(code),
-                                        link.createdAt().toString())))
+                .map(link -> Response.json(
+                        200,
+                        new Description(
+                                link.url(), store.clicks(code), link.createdAt().toString())))
                 .orElse(Response.error(404, "No link has this code."));
     }
 }

@@ -25,29 +25,18 @@ public final class UrlShortener {
         var links = new Links(store, codes, clicks, clock);
         var redirects = new Redirects(cache, store, clicks, clock);
 
-        Handler redirect =
-                http -> JsonServer.send(http, redirects.redirect(http.pathParam("code")));
-        var server =
-                JsonServer.start(
-                        instance.port(),
-                        routes -> {
-                            routes.get("/", FrontPage.of("url-shortener"));
-                            routes.post(
-                                    "/links",
-                                    http ->
-                                            JsonServer.send(
-                                                    http,
-                                                    links.create(
-                                                            JsonServer.read(
-                                                                    http, Links.Request.class),
-                                                            http.scheme() + "://" + http.host())));
-                            routes.get(
-                                    "/links/{code}",
-                                    http ->
-                                            JsonServer.send(
-                                                    http, links.describe(http.pathParam("code"))));
-                            routes.get("/{code}", redirect);
-                        });
+        Handler redirect = http -> JsonServer.send(http, redirects.redirect(http.pathParam("code")));
+        var server = JsonServer.start(instance.port(), routes -> {
+            routes.get("/", FrontPage.of("url-shortener"));
+            routes.post(
+                    "/links",
+                    http -> JsonServer.send(
+                            http,
+                            links.create(
+                                    JsonServer.read(http, Links.Request.class), http.scheme() + "://" + http.host())));
+            routes.get("/links/{code}", http -> JsonServer.send(http, links.describe(http.pathParam("code"))));
+            routes.get("/{code}", redirect);
+        });
 
         instance.run(
                 Map.of("slow", database::slowDown, "cache", cache::reset),

@@ -21,14 +21,12 @@ record Bandwidth(long peak, long average) {
         try {
             String playlist = Files.readString(rendition.resolve("index.m3u8"));
             var target = TARGET.matcher(playlist).results().findFirst().orElseThrow();
-            var pieces =
-                    PIECE.matcher(playlist)
-                            .results()
-                            .map(piece ->
-                                    new Piece(
-                                            Double.parseDouble(piece.group(1)),
-                                            rendition.resolve(piece.group(2)).toFile().length()))
-                            .toList();
+            var pieces = PIECE.matcher(playlist)
+                    .results()
+                    .map(piece -> new Piece(
+                            Double.parseDouble(piece.group(1)),
+                            rendition.resolve(piece.group(2)).toFile().length()))
+                    .toList();
             return of(pieces, Integer.parseInt(target.group(1)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

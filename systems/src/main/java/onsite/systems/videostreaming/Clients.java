@@ -24,7 +24,8 @@ public final class Clients implements Traffic {
         static Uploader begin(List<Integer> ports) throws IOException {
             var http = new Caller(ports.getFirst());
             byte[] created = http.send("POST", "/videos", "{\"name\": \"Test\", \"size\": 1}");
-            String path = "/videos/" + new ObjectMapper().readTree(created).get("id").asText();
+            String path =
+                    "/videos/" + new ObjectMapper().readTree(created).get("id").asText();
             http.send("PUT", path + "/parts/0", "x");
             return new Uploader(http, path);
         }
@@ -53,9 +54,7 @@ public final class Clients implements Traffic {
         http = new Caller(ports.getFirst());
         byte[] video = testVideo(SECONDS);
         String description = "{\"name\": \"Test\", \"size\": " + video.length + "}";
-        var created =
-                json.readTree(
-                        http.send("POST", "/videos", description.getBytes(StandardCharsets.UTF_8)));
+        var created = json.readTree(http.send("POST", "/videos", description.getBytes(StandardCharsets.UTF_8)));
         String path = "/videos/" + created.get("id").asText();
         int partSize = created.get("partSize").asInt();
         for (int start = 0; start < video.length; start += partSize) {
@@ -89,10 +88,9 @@ public final class Clients implements Traffic {
     public static byte[] testVideo(int seconds) throws IOException, InterruptedException {
         Path file = Files.createTempFile("onsite", ".mp4");
         try {
-            String command =
-                    "ffmpeg -nostdin -y -loglevel error -f lavfi -i testsrc=size=64x36:rate=5"
-                            + " -f lavfi -i sine -c:v libx264 -preset ultrafast"
-                            + " -pix_fmt yuv420p -c:a aac -b:a 16k -t ";
+            String command = "ffmpeg -nostdin -y -loglevel error -f lavfi -i testsrc=size=64x36:rate=5"
+                    + " -f lavfi -i sine -c:v libx264 -preset ultrafast"
+                    + " -pix_fmt yuv420p -c:a aac -b:a 16k -t ";
             new ProcessBuilder((command + seconds + " " + file).split(" "))
                     .inheritIO()
                     .start()

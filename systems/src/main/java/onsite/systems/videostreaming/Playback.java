@@ -32,19 +32,14 @@ final class Playback {
             throw new NotFoundResponse("Nothing to play yet.");
         }
         String streams =
-                ready.stream()
-                        .map(name -> stream(http.pathParam("id"), name))
-                        .collect(Collectors.joining());
+                ready.stream().map(name -> stream(http.pathParam("id"), name)).collect(Collectors.joining());
         http.contentType(PLAYLIST).result("#EXTM3U\n" + streams);
     }
 
     private String stream(String id, String rendition) {
-        var needs =
-                bandwidths
-                        .get(
-                                folders.video(id).resolve(rendition),
-                                folder -> Optional.of(Bandwidth.measure(folder)))
-                        .orElseThrow();
+        var needs = bandwidths
+                .get(folders.video(id).resolve(rendition), folder -> Optional.of(Bandwidth.measure(folder)))
+                .orElseThrow();
         return "#EXT-X-STREAM-INF:BANDWIDTH=%d,AVERAGE-BANDWIDTH=%d\n%s/index.m3u8\n"
                 .formatted(needs.peak(), needs.average(), rendition);
     }
@@ -58,9 +53,8 @@ final class Playback {
                 || !file.matches("index\\.m3u8|\\d+\\.ts")) {
             throw new NotFoundResponse("There is no such file.");
         }
-        byte[] bytes =
-                edge.get(http.pathParam("id") + "/" + rendition + "/" + file)
-                        .orElseThrow(() -> new NotFoundResponse("There is no such file."));
+        byte[] bytes = edge.get(http.pathParam("id") + "/" + rendition + "/" + file)
+                .orElseThrow(() -> new NotFoundResponse("There is no such file."));
         http.contentType(file.endsWith(".ts") ? "video/mp2t" : PLAYLIST)
                 .header("Cache-Control", "public, max-age=31536000, immutable")
                 .result(bytes);

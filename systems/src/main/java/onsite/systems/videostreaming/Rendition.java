@@ -11,7 +11,8 @@ enum Rendition {
     MEDIUM(480, 1_200),
     HIGH(720, 3_000);
 
-    static final List<String> NAMES = Arrays.stream(values()).map(Rendition::title).toList();
+    static final List<String> NAMES =
+            Arrays.stream(values()).map(Rendition::title).toList();
 
     final int height;
     final int kilobitsPerSecond;

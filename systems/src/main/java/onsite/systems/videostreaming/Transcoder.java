@@ -89,12 +89,11 @@ final class Transcoder implements AutoCloseable {
     private void transcode(JobQueue.Job job) throws IOException, InterruptedException {
         Path attempt = folders.video(job.batch()).resolve("attempt-" + job.name() + job.attempt());
         Files.createDirectories(attempt);
-        Process ffmpeg =
-                new ProcessBuilder(command(job))
-                        .directory(attempt.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(attempt.resolve("log").toFile())
-                        .start();
+        Process ffmpeg = new ProcessBuilder(command(job))
+                .directory(attempt.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(attempt.resolve("log").toFile())
+                .start();
         try {
             while (!ffmpeg.waitFor(RENEW_SECONDS, TimeUnit.SECONDS)) {
                 if (!isStillOurs(job)) {
@@ -122,10 +121,9 @@ final class Transcoder implements AutoCloseable {
     // playlist that makes ffmpeg read our files or call our other servers.
     private List<String> command(JobQueue.Job job) {
         var rendition = Rendition.of(job.name());
-        String parts =
-                folders.partNumbers(job.batch()).stream()
-                        .map(number -> "../parts/" + number)
-                        .collect(Collectors.joining("|"));
+        String parts = folders.partNumbers(job.batch()).stream()
+                .map(number -> "../parts/" + number)
+                .collect(Collectors.joining("|"));
         String arguments =
                 """
                 ffmpeg -nostdin -loglevel error
@@ -137,12 +135,7 @@ final class Transcoder implements AutoCloseable {
                 -force_key_frames expr:gte(t,n_forced*2)
                 -hls_time 2 -hls_playlist_type vod -hls_segment_filename %%d.ts
                 index.m3u8\
-                """
-                        .formatted(
-                                parts,
-                                rendition.height,
-                                rendition.kilobitsPerSecond,
-                                2 * rendition.kilobitsPerSecond);
+                """.formatted(parts, rendition.height, rendition.kilobitsPerSecond, 2 * rendition.kilobitsPerSecond);
         return List.of(arguments.split("\\s+"));
     }
 

@@ -19,8 +19,7 @@ final class Uploads {
     record Created(String id, int partSize) {}
 
     /// @param parts what has arrived, for clients that continue an upload
-    record Description(
-            String name, long size, String state, List<String> renditions, List<Integer> parts) {}
+    record Description(String name, long size, String state, List<String> renditions, List<Integer> parts) {}
 
     private static final int PART_SIZE = 1 << 20;
     private static final long SIZE_MAX = 500L * PART_SIZE;
@@ -85,7 +84,9 @@ final class Uploads {
         }
         if (arrived != video.get().size()) {
             return Response.error(
-                    409, "%,d of %,d bytes have arrived.".formatted(arrived, video.get().size()));
+                    409,
+                    "%,d of %,d bytes have arrived."
+                            .formatted(arrived, video.get().size()));
         }
         queue.add(id, Rendition.NAMES);
         return Response.json(202, describe(video.get()));
@@ -107,10 +108,6 @@ final class Uploads {
             state = "processing";
         }
         return new Description(
-                video.name(),
-                video.size(),
-                state,
-                Rendition.ready(jobs),
-                folders.partNumbers(video.id()));
+                video.name(), video.size(), state, Rendition.ready(jobs), folders.partNumbers(video.id()));
     }
 }

@@ -11,22 +11,17 @@ final class VideoStore {
     VideoStore(Database database) {
         this.database = database;
         database.jdbi().registerRowMapper(ConstructorMapper.factory(Video.class));
-        database.write(db ->
-                db.execute(
-                        "CREATE TABLE IF NOT EXISTS videos (id TEXT PRIMARY KEY, name TEXT, size BIGINT)"));
+        database.write(
+                db -> db.execute("CREATE TABLE IF NOT EXISTS videos (id TEXT PRIMARY KEY, name TEXT, size BIGINT)"));
     }
 
     void insert(Video video) {
-        database.write(db ->
-                db.execute(
-                        "INSERT INTO videos VALUES (?, ?, ?)",
-                        video.id(),
-                        video.name(),
-                        video.size()));
+        database.write(db -> db.execute("INSERT INTO videos VALUES (?, ?, ?)", video.id(), video.name(), video.size()));
     }
 
     Optional<Video> find(String id) {
-        return database.read(db ->
-                db.select("SELECT * FROM videos WHERE id = ?", id).mapTo(Video.class).findOne());
+        return database.read(db -> db.select("SELECT * FROM videos WHERE id = ?", id)
+                .mapTo(Video.class)
+                .findOne());
     }
 }

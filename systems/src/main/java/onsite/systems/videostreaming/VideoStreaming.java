@@ -26,48 +26,24 @@ public final class VideoStreaming {
         var uploads = new Uploads(folders, new VideoStore(database), queue);
         var edge = new Edge(folders.data().resolve("videos"));
         var playback = new Playback(folders, queue, edge);
-        String page = SystemGuide.source("onsite.systems.videostreaming.player.html").orElseThrow();
+        String page =
+                SystemGuide.source("onsite.systems.videostreaming.player.html").orElseThrow();
 
-        var server =
-                JsonServer.start(
-                        instance.port(),
-                        routes -> {
-                            routes.get("/", http -> http.html(page));
-                            routes.post(
-                                    "/videos",
-                                    http ->
-                                            JsonServer.send(
-                                                    http,
-                                                    uploads.create(
-                                                            JsonServer.read(
-                                                                    http, Uploads.Request.class))));
-                            routes.put(
-                                    "/videos/{id}/parts/{n}",
-                                    http ->
-                                            JsonServer.send(
-                                                    http,
-                                                    uploads.put(
-                                                            http.pathParam("id"),
-                                                            http.pathParam("n"),
-                                                            http.bodyInputStream())));
-                            routes.post(
-                                    "/videos/{id}/complete",
-                                    http ->
-                                            JsonServer.send(
-                                                    http, uploads.complete(http.pathParam("id"))));
-                            routes.get(
-                                    "/videos/{id}",
-                                    http ->
-                                            JsonServer.send(
-                                                    http, uploads.describe(http.pathParam("id"))));
-                            routes.get("/videos/{id}/master.m3u8", playback::master);
-                            routes.get("/videos/{id}/{rendition}/{file}", playback::file);
-                            routes.get(
-                                    "/edge",
-                                    http ->
-                                            JsonServer.send(
-                                                    http, Response.json(200, edge.statistics())));
-                        });
+        var server = JsonServer.start(instance.port(), routes -> {
+            routes.get("/", http -> http.html(page));
+            routes.post(
+                    "/videos",
+                    http -> JsonServer.send(http, uploads.create(JsonServer.read(http, Uploads.Request.class))));
+            routes.put(
+                    "/videos/{id}/parts/{n}",
+                    http -> JsonServer.send(
+                            http, uploads.put(http.pathParam("id"), http.pathParam("n"), http.bodyInputStream())));
+            routes.post("/videos/{id}/complete", http -> JsonServer.send(http, uploads.complete(http.pathParam("id"))));
+            routes.get("/videos/{id}", http -> JsonServer.send(http, uploads.describe(http.pathParam("id"))));
+            routes.get("/videos/{id}/master.m3u8", playback::master);
+            routes.get("/videos/{id}/{rendition}/{file}", playback::file);
+            routes.get("/edge", http -> JsonServer.send(http, Response.json(200, edge.statistics())));
+        });
         var transcoder = new Transcoder(folders, queue);
 
         instance.run(
@@ -81,8 +57,7 @@ public final class VideoStreaming {
     private static JobQueue queue(Instance instance, Database database) {
         var clock = Clock.systemUTC();
         return instance.real()
-                ? new RabbitJobQueue(
-                        database, clock, instance.engine(Engine.RABBITMQ), instance.space())
+                ? new RabbitJobQueue(database, clock, instance.engine(Engine.RABBITMQ), instance.space())
                 : new JobQueue(database, clock);
     }
 }

@@ -32,10 +32,8 @@ public final class Caches {
 
     /// Ports in a row, below those that the operating system gives to outgoing connections.
     static int freePorts() {
-        return IntStream.iterate(
-                        ThreadLocalRandom.current().nextInt(31_000, 32_000), port -> port + NODES)
-                .filter(first ->
-                        IntStream.range(first, first + NODES).allMatch(RunningSystem::isFree))
+        return IntStream.iterate(ThreadLocalRandom.current().nextInt(31_000, 32_000), port -> port + NODES)
+                .filter(first -> IntStream.range(first, first + NODES).allMatch(RunningSystem::isFree))
                 .findFirst()
                 .orElseThrow();
     }

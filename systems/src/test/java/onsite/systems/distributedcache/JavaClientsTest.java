@@ -33,8 +33,7 @@ import redis.clients.jedis.params.SetParams;
 class JavaClientsTest {
     private static final String UNLOCK =
             "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call('DEL', KEYS[1])";
-    private static final String EXPECTED =
-            """
+    private static final String EXPECTED = """
             cache-aside: null OK Ada true 1
             write-behind: 2 ada
             counter: 1 2
@@ -47,7 +46,9 @@ class JavaClientsTest {
             """;
     private static final List<Integer> SECONDS = List.of(100, 110, 120, 165);
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static RunningSystem system;
 
     private final List<String> printed = new ArrayList<>();
@@ -63,22 +64,19 @@ class JavaClientsTest {
     }
 
     private void print(String pattern, Object... replies) {
-        printed.add(
-                pattern
-                        + ": "
-                        + String.join(" ", Arrays.stream(replies).map(String::valueOf).toList()));
+        printed.add(pattern
+                + ": "
+                + String.join(" ", Arrays.stream(replies).map(String::valueOf).toList()));
     }
 
     @Test
     @SuppressWarnings("deprecation") // most programs still use SETEX
     void lettuce() throws Exception {
         try (var client = RedisClient.create();
-                var first =
-                        client.connect(
-                                RedisURI.create("127.0.0.1", system.serverPorts().getFirst()));
-                var last =
-                        client.connect(
-                                RedisURI.create("127.0.0.1", system.serverPorts().getLast()))) {
+                var first = client.connect(
+                        RedisURI.create("127.0.0.1", system.serverPorts().getFirst()));
+                var last = client.connect(
+                        RedisURI.create("127.0.0.1", system.serverPorts().getLast()))) {
             RedisCommands<String, String> cache = first.sync();
             cache.flushall();
             print(
@@ -115,19 +113,19 @@ class JavaClientsTest {
                     cache.set("lock", "A", once),
                     cache.set("lock", "B", once),
                     cache.<Long>eval(UNLOCK, ScriptOutputType.INTEGER, lock, "B"),
-                    last.sync()
-                            .<Long>evalsha(
-                                    cache.scriptLoad(UNLOCK), ScriptOutputType.INTEGER, lock, "A"),
+                    last.sync().<Long>evalsha(cache.scriptLoad(UNLOCK), ScriptOutputType.INTEGER, lock, "A"),
                     cache.set("lock", "B", once));
 
             first.setAutoFlushCommands(false);
-            List<RedisFuture<Long>> replies =
-                    IntStream.range(0, 200)
-                            .mapToObj(i -> first.async().incr("n" + i % 10))
-                            .toList();
+            List<RedisFuture<Long>> replies = IntStream.range(0, 200)
+                    .mapToObj(i -> first.async().incr("n" + i % 10))
+                    .toList();
             first.flushCommands();
             first.setAutoFlushCommands(true);
-            print("pipeline", replies.size() + " replies, the last", replies.getLast().get());
+            print(
+                    "pipeline",
+                    replies.size() + " replies, the last",
+                    replies.getLast().get());
 
             cache.multi();
             cache.set("a", "1");

@@ -34,31 +34,26 @@ class RealRedisTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int BATCHES = Integer.getInteger("batches", 400);
     private static final int BATCH = 25;
-    private static final List<String> KEYS =
-            List.of("a", "b", "ab", "c", "{t}1", "{t}2", "k]", "e-");
-    private static final Set<String> UNORDERED =
-            Set.of("KEYS", "SMEMBERS", "SUNION", "SINTER", "SDIFF");
+    private static final List<String> KEYS = List.of("a", "b", "ab", "c", "{t}1", "{t}2", "k]", "e-");
+    private static final Set<String> UNORDERED = Set.of("KEYS", "SMEMBERS", "SUNION", "SINTER", "SDIFF");
 
     /// What the lowercase words in `random-commands.txt` stand for. Keys live for days or not at
     /// all, so no reply depends on when it's sent.
-    private static final Map<String, List<String>> CHOICES =
-            Map.of(
-                    "k", KEYS,
-                    "v",
-                            words(
-                                    "x y '' 7 -3 007 +5 ' 1' 9223372036854775807 \"\\x00\\xff\\r\\n'\\\\\""),
-                    "n", words("0 1 2 3 5 -1 -2 -4 0 1 -1 100 -100 x 1.5 9223372036854775807"),
-                    "s",
-                            words(
-                                    "0 1 2 -1 2.5 0.1 3 1e21 1e-7 123456789012345678 inf -inf 0x10 nan x 1e999"),
-                    "b", words("0 1 (1 2 (2.5 3 -inf +inf (inf (-inf -1 x"),
-                    "l", words("- + [m1 (m1 [m3 (m4 [ m1"),
-                    "m", words("m1 m2 m3 m4 m5"),
-                    "t", words("1000000 0 -1 x 9223372036854775807"),
-                    "at", words("4000000000000 4100000000499 4200000000500 1 0 -5"),
-                    "side", words("LEFT RIGHT left UP"));
+    private static final Map<String, List<String>> CHOICES = Map.of(
+            "k", KEYS,
+            "v", words("x y '' 7 -3 007 +5 ' 1' 9223372036854775807 \"\\x00\\xff\\r\\n'\\\\\""),
+            "n", words("0 1 2 3 5 -1 -2 -4 0 1 -1 100 -100 x 1.5 9223372036854775807"),
+            "s", words("0 1 2 -1 2.5 0.1 3 1e21 1e-7 123456789012345678 inf -inf 0x10 nan x 1e999"),
+            "b", words("0 1 (1 2 (2.5 3 -inf +inf (inf (-inf -1 x"),
+            "l", words("- + [m1 (m1 [m3 (m4 [ m1"),
+            "m", words("m1 m2 m3 m4 m5"),
+            "t", words("1000000 0 -1 x 9223372036854775807"),
+            "at", words("4000000000000 4100000000499 4200000000500 1 0 -5"),
+            "side", words("LEFT RIGHT left UP"));
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static @Nullable Process redis;
     private static int redisPort;
 
@@ -68,17 +63,9 @@ class RealRedisTest {
     static void startRedis() throws IOException {
         redisPort = Caches.freePorts();
         try {
-            redis =
-                    new ProcessBuilder(
-                                    "redis-server",
-                                    "--bind",
-                                    "127.0.0.1",
-                                    "--save",
-                                    "",
-                                    "--port",
-                                    "" + redisPort)
-                            .directory(folder.toFile())
-                            .start();
+            redis = new ProcessBuilder("redis-server", "--bind", "127.0.0.1", "--save", "", "--port", "" + redisPort)
+                    .directory(folder.toFile())
+                    .start();
         } catch (IOException e) {
             Assumptions.abort("Redis isn't installed.");
             return;
@@ -105,9 +92,7 @@ class RealRedisTest {
     @Test
     void repliesAndCopiesEqualThoseOfRedis() throws Exception {
         List<String> templates =
-                Files.readAllLines(
-                        Path.of(
-                                "src/test/resources/onsite/systems/distributedcache/random-commands.txt"));
+                Files.readAllLines(Path.of("src/test/resources/onsite/systems/distributedcache/random-commands.txt"));
         var differences = new ArrayList<String>();
         try (RunningSystem system = Caches.start(folder);
                 Wire ours = Caches.connect(system.serverPorts().get(0));
@@ -118,41 +103,20 @@ class RealRedisTest {
             theirs3.ask(words("HELLO 3"));
             for (int batch = 0; batch < BATCHES && differences.isEmpty(); batch++) {
                 boolean resp3 = random.nextBoolean();
-                compare(
-                        batch(templates),
-                        resp3 ? ours3 : ours,
-                        resp3 ? theirs3 : theirs,
-                        differences);
+                compare(batch(templates), resp3 ? ours3 : ours, resp3 ? theirs3 : theirs, differences);
                 compare(everything(), ours, theirs, differences);
             }
             // Each type once under many keys, so that the dead node surely owned some.
             for (int i = 0; i < 30; i++) {
-                for (String command :
-                        List.of(
-                                "ZADD z# 0.1 a inf b",
-                                "HSET h# a 1 b 2",
-                                "RPUSH l# 1 2",
-                                "SADD s# 1")) {
-                    compare(
-                            List.of(words(command.replace("#", "" + i))),
-                            ours,
-                            theirs,
-                            differences);
+                for (String command : List.of("ZADD z# 0.1 a inf b", "HSET h# a 1 b 2", "RPUSH l# 1 2", "SADD s# 1")) {
+                    compare(List.of(words(command.replace("#", "" + i))), ours, theirs, differences);
                 }
-                compare(
-                        List.of(words("RENAME z%d y%d".formatted(i, i))),
-                        ours,
-                        theirs,
-                        differences);
+                compare(List.of(words("RENAME z%d y%d".formatted(i, i))), ours, theirs, differences);
             }
             system.kill(2);
             compare(everything(), ours, theirs, differences);
             for (int i = 0; i < 30; i++) {
-                compare(
-                        dump(List.of("z" + i, "y" + i, "h" + i, "l" + i, "s" + i)),
-                        ours,
-                        theirs,
-                        differences);
+                compare(dump(List.of("z" + i, "y" + i, "h" + i, "l" + i, "s" + i)), ours, theirs, differences);
             }
         }
         assertThat(differences).as("seed %d", SEED).isEmpty();
@@ -231,7 +195,9 @@ class RealRedisTest {
         List<String> parts = words("* * ? a b [ab] [^a] [ ] ^ - \\ [c-a] k e {t}");
         return String.join(
                 "",
-                IntStream.rangeClosed(0, random.nextInt(4)).mapToObj(_ -> pick(parts)).toList());
+                IntStream.rangeClosed(0, random.nextInt(4))
+                        .mapToObj(_ -> pick(parts))
+                        .toList());
     }
 
     private String pick(List<String> choices) {
@@ -245,19 +211,13 @@ class RealRedisTest {
     private static List<List<String>> dump(List<String> keys) {
         return keys.stream()
                 .flatMap(key ->
-                        List.of(
-                                        "GET #",
-                                        "HGETALL #",
-                                        "LRANGE # 0 -1",
-                                        "SMEMBERS #",
-                                        "ZRANGE # 0 -1 WITHSCORES")
+                        List.of("GET #", "HGETALL #", "LRANGE # 0 -1", "SMEMBERS #", "ZRANGE # 0 -1 WITHSCORES")
                                 .stream()
                                 .map(command -> words(command.replace("#", key))))
                 .toList();
     }
 
-    private static void compare(
-            List<List<String>> commands, Wire ours, Wire theirs, List<String> differences)
+    private static void compare(List<List<String>> commands, Wire ours, Wire theirs, List<String> differences)
             throws IOException {
         for (Wire wire : List.of(ours, theirs)) {
             for (List<String> command : commands) {
@@ -270,19 +230,18 @@ class RealRedisTest {
             String expected = comparable(command, theirs.readReply());
             String actual = comparable(command, ours.readReply());
             if (!actual.equals(expected)) {
-                var shown =
-                        command.getFirst().equals("EXEC") ? commands.subList(0, i + 1) : command;
-                differences.add(
-                        "Redis %s, ours %s: %s"
-                                .formatted(expected, actual, shown)
-                                .replace("\r\n", " "));
+                var shown = command.getFirst().equals("EXEC") ? commands.subList(0, i + 1) : command;
+                differences.add("Redis %s, ours %s: %s"
+                        .formatted(expected, actual, shown)
+                        .replace("\r\n", " "));
             }
         }
     }
 
     private static String comparable(List<String> command, String reply) {
         return UNORDERED.contains(command.getFirst()) && !reply.startsWith("-")
-                ? reply.charAt(0) + Reply.elements(reply).stream().sorted().toList().toString()
+                ? reply.charAt(0)
+                        + Reply.elements(reply).stream().sorted().toList().toString()
                 : reply;
     }
 }

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Replays the calls in `recorded-calls.tsv` on three nodes. Its header explains the format.
 class RecordedCallsTest {
-    private static final Path CALLS =
-            Path.of("src/test/resources/onsite/systems/distributedcache/recorded-calls.tsv");
+    private static final Path CALLS = Path.of("src/test/resources/onsite/systems/distributedcache/recorded-calls.tsv");
     private static final String CLOSED = "<connection closed>";
     private static final String SILENT = "<no reply in 1.5 s>";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void everyReplyIsThatOfRedisOrAKnownDifference() throws Exception {
@@ -64,18 +64,13 @@ class RecordedCallsTest {
 
     @Test
     void theManualCountsEveryDifferenceUnderItsReason() throws IOException {
-        Map<String, Long> reasons =
-                rows().stream()
-                        .filter(row -> row.size() > 3)
-                        .collect(
-                                Collectors.groupingBy(
-                                        row -> row.get(4), TreeMap::new, Collectors.counting()));
+        Map<String, Long> reasons = rows().stream()
+                .filter(row -> row.size() > 3)
+                .collect(Collectors.groupingBy(row -> row.get(4), TreeMap::new, Collectors.counting()));
         String manual = Files.readString(Path.of("../docs/redis.md"));
-        reasons.forEach((reason, count) ->
-                assertThat(manual).contains("| " + reason + " | " + count + " |"));
+        reasons.forEach((reason, count) -> assertThat(manual).contains("| " + reason + " | " + count + " |"));
         long different = reasons.values().stream().mapToLong(Long::longValue).sum();
-        assertThat(manual)
-                .contains("%d of the %d".formatted(rows().size() - different, rows().size()));
+        assertThat(manual).contains("%d of the %d".formatted(rows().size() - different, rows().size()));
     }
 
     private static List<List<String>> rows() throws IOException {
@@ -113,10 +108,9 @@ class RecordedCallsTest {
                 String reply = show(wire.readReply());
                 return silent && reply.endsWith("expected '$', got '!'") ? SILENT : reply;
             }
-            String bytes =
-                    new String(call.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-            String reply =
-                    show(wire.ask(words(bytes).stream().map(RecordedCallsTest::expand).toList()));
+            String bytes = new String(call.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+            String reply = show(wire.ask(
+                    words(bytes).stream().map(RecordedCallsTest::expand).toList()));
             while (call.endsWith(" PX 60") && !wire.ask(words("PTTL a")).equals(Reply.number(-2))) {
                 Thread.onSpinWait(); // the recording waited for the key to expire
             }
@@ -127,30 +121,26 @@ class RecordedCallsTest {
     }
 
     private static String expand(String word) {
-        return word.matches("\\d+MB")
-                ? "x".repeat(Integer.parseInt(word.replace("MB", "")) << 20)
-                : word;
+        return word.matches("\\d+MB") ? "x".repeat(Integer.parseInt(word.replace("MB", "")) << 20) : word;
     }
 
     private static String show(String reply) {
         String line = reply.substring(0, reply.indexOf('\r'));
-        String shown =
-                switch (line.charAt(0)) {
-                    case '$' -> line.equals("$-1") ? "nil($-1)" : '"' + Reply.value(reply) + '"';
-                    case '*' ->
-                            Reply.elements(reply).stream()
-                                    .map(RecordedCallsTest::show)
-                                    .toList()
-                                    .toString();
-                    case '%' -> {
-                        List<String> all = Reply.elements(reply);
-                        yield IntStream.range(0, all.size() / 2)
-                                .mapToObj(
-                                        i -> show(all.get(2 * i)) + ": " + show(all.get(2 * i + 1)))
-                                .collect(Collectors.joining(", ", "{", "}"));
-                    }
-                    default -> line;
-                };
+        String shown = switch (line.charAt(0)) {
+            case '$' -> line.equals("$-1") ? "nil($-1)" : '"' + Reply.value(reply) + '"';
+            case '*' ->
+                Reply.elements(reply).stream()
+                        .map(RecordedCallsTest::show)
+                        .toList()
+                        .toString();
+            case '%' -> {
+                List<String> all = Reply.elements(reply);
+                yield IntStream.range(0, all.size() / 2)
+                        .mapToObj(i -> show(all.get(2 * i)) + ": " + show(all.get(2 * i + 1)))
+                        .collect(Collectors.joining(", ", "{", "}"));
+            }
+            default -> line;
+        };
         return line.matches("[*%].*")
                 ? shown
                 : new String(shown.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)

@@ -19,8 +19,9 @@ class GateTest {
         counts.close();
         var gate = new Gate(counts, new OwnCounts(clock), clock);
         var limiter = Limiter.of("sliding-window", Limit.parse("3/1h"));
-        long allowed =
-                IntStream.range(0, 5).filter(_ -> gate.decide("ann", limiter).allowed()).count();
+        long allowed = IntStream.range(0, 5)
+                .filter(_ -> gate.decide("ann", limiter).allowed())
+                .count();
         assertThat(allowed).isEqualTo(3);
     }
 }

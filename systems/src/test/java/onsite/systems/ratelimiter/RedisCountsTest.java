@@ -41,9 +41,14 @@ class RedisCountsTest {
                 commands.dispatch(
                         CommandType.CLIENT,
                         new StatusOutput<>(StringCodec.UTF8),
-                        new CommandArgs<>(StringCodec.UTF8).add("PAUSE").add(600_000).add("WRITE"));
+                        new CommandArgs<>(StringCodec.UTF8)
+                                .add("PAUSE")
+                                .add(600_000)
+                                .add("WRITE"));
                 assertThat(gate(hasty).decide("bob", one).allowed()).isTrue();
-                assertThat(gate(hasty).decide("bob", one).allowed()).as("a second server").isTrue();
+                assertThat(gate(hasty).decide("bob", one).allowed())
+                        .as("a second server")
+                        .isTrue();
             }
         }
     }

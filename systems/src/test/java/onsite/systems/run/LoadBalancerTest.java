@@ -32,10 +32,7 @@ class LoadBalancerTest {
         int port = freePort();
         try (var first = listen();
                 var third = listen();
-                var _ =
-                        new LoadBalancer(
-                                port,
-                                List.of(first.getLocalPort(), freePort(), third.getLocalPort()))) {
+                var _ = new LoadBalancer(port, List.of(first.getLocalPort(), freePort(), third.getLocalPort()))) {
             for (ServerSocket expected : List.of(first, third, third, first)) {
                 try (var client = new Socket(HERE, port);
                         var server = expected.accept()) {
@@ -67,12 +64,11 @@ class LoadBalancerTest {
                 var _ = new LoadBalancer(port, List.of(listener.getLocalPort()));
                 var client = new Socket(HERE, port);
                 var server = listener.accept()) {
-            var sent =
-                    threads.submit(() -> {
-                        client.getOutputStream().write(upload);
-                        client.shutdownOutput();
-                        return true;
-                    });
+            var sent = threads.submit(() -> {
+                client.getOutputStream().write(upload);
+                client.shutdownOutput();
+                return true;
+            });
             try (var otherClient = new Socket(HERE, port);
                     var otherServer = listener.accept()) {
                 for (int i = 0; i < 1_000; i++) {

@@ -19,7 +19,8 @@ class RunningSystemTest {
     private static final InetAddress HERE = InetAddress.ofLiteral("127.0.0.1");
     private static final SystemGuide CHAT = SystemGuide.find("chat").orElseThrow();
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aPortThatTheUserChoseIsNeverReplaced() throws Exception {
@@ -35,15 +36,12 @@ class RunningSystemTest {
     @Test
     @Tag("slow")
     void movesOnIfAPortTurnsOutToBeTaken() throws Exception {
-        int port =
-                IntStream.range(19_000, 20_000)
-                        .filter(RunningSystem::isFree)
-                        .findFirst()
-                        .orElseThrow();
+        int port = IntStream.range(19_000, 20_000)
+                .filter(RunningSystem::isFree)
+                .findFirst()
+                .orElseThrow();
         try (var _ = new DatagramSocket(port, HERE);
-                var system =
-                        RunningSystem.startOnFreePort(
-                                CHAT, new Launch(port, 1, folder, false, Map.of()))) {
+                var system = RunningSystem.startOnFreePort(CHAT, new Launch(port, 1, folder, false, Map.of()))) {
             assertThat(system.isUp(0)).isTrue();
             assertThat(system.clientPorts().getFirst()).isGreaterThan(port);
         }

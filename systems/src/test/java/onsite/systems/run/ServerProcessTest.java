@@ -29,11 +29,10 @@ class ServerProcessTest {
         var server = new ServerProcess(Parent.class.getName(), List.of(), 1);
         server.start();
         server.awaitReady();
-        List<ProcessHandle> children =
-                ProcessHandle.current()
-                        .descendants()
-                        .filter(each -> each.info().command().orElse("").endsWith("sleep"))
-                        .toList();
+        List<ProcessHandle> children = ProcessHandle.current()
+                .descendants()
+                .filter(each -> each.info().command().orElse("").endsWith("sleep"))
+                .toList();
         assertThat(children).isNotEmpty();
         server.kill();
         for (ProcessHandle child : children) {
@@ -54,10 +53,7 @@ class ServerProcessTest {
     @Timeout(60)
     void serverThatCannotWarmUpGetsReady() throws Exception {
         var server =
-                new ServerProcess(
-                        WarmUp.class.getName(),
-                        List.of(Lonely.class.getName(), "0", "1", ".", "false"),
-                        1);
+                new ServerProcess(WarmUp.class.getName(), List.of(Lonely.class.getName(), "0", "1", ".", "false"), 1);
         server.start();
         server.tell("open");
         server.awaitReady();
@@ -73,9 +69,7 @@ class ServerProcessTest {
                 case "refuse" -> throw Instance.refuse("This system\nneeds ffmpeg.");
                 case "crash" -> throw new IllegalStateException(new IOException("disk full"));
                 case "exit" -> Runtime.getRuntime().halt(3);
-                default ->
-                        new ServerSocket(instance.port(), 1, InetAddress.ofLiteral("127.0.0.1"))
-                                .close();
+                default -> new ServerSocket(instance.port(), 1, InetAddress.ofLiteral("127.0.0.1")).close();
             }
         }
     }
@@ -91,11 +85,10 @@ class ServerProcessTest {
     void aFailedStartNamesItsCause(String way, String cause) throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             String port = String.valueOf(taken.getLocalPort());
-            var server =
-                    new ServerProcess(
-                            WarmUp.class.getName(),
-                            List.of(Unlucky.class.getName(), "0", port, ".", "false", "way=" + way),
-                            taken.getLocalPort());
+            var server = new ServerProcess(
+                    WarmUp.class.getName(),
+                    List.of(Unlucky.class.getName(), "0", port, ".", "false", "way=" + way),
+                    taken.getLocalPort());
             server.start();
             server.tell("open");
             assertThatThrownBy(server::awaitReady).hasMessage(cause.replace("PORT", port));

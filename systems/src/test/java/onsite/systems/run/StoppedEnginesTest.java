@@ -34,7 +34,9 @@ class StoppedEnginesTest {
 
     private static boolean answers(Database database) {
         try {
-            return database.read(db -> db.select("SELECT * FROM kept").mapTo(int.class).one()) == 7;
+            return database.read(db ->
+                            db.select("SELECT * FROM kept").mapTo(int.class).one())
+                    == 7;
         } catch (Unavailable e) {
             return false;
         }
@@ -48,12 +50,11 @@ class StoppedEnginesTest {
                 database.write(db -> db.execute("CREATE TABLE kept AS SELECT 7"));
 
                 // In the middle of a transaction
-                assertThatThrownBy(() ->
-                                database.write(db -> {
-                                    db.execute("DELETE FROM kept");
-                                    stop(engine);
-                                    return 0;
-                                }))
+                assertThatThrownBy(() -> database.write(db -> {
+                            db.execute("DELETE FROM kept");
+                            stop(engine);
+                            return 0;
+                        }))
                         .isInstanceOf(Unavailable.class);
                 // With a wait for each of these, the test would take hours.
                 for (int i = 0; i < 1_000; i++) {

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The list and the pages read each system's README.
 class SystemGuideTest {
     /// A row with commands in its second and third cell, however they are written.
-    private static final Pattern SWITCH =
-            Pattern.compile("^\\|[^|]+\\| *`?[a-z]+ \\d+`? *\\|.*\\|");
+    private static final Pattern SWITCH = Pattern.compile("^\\|[^|]+\\| *`?[a-z]+ \\d+`? *\\|.*\\|");
 
     private static final Pattern LOAD = Pattern.compile("load (?:still )?(?:at|of) ([\\d,]*\\d)");
 
@@ -30,35 +29,31 @@ class SystemGuideTest {
         assertThat(guide.experiments())
                 .hasSizeGreaterThanOrEqualTo(3)
                 .as("each one has a line that begins with Watch:")
-                .hasSize(
-                        (int)
-                                guide.text()
-                                        .lines()
-                                        .filter(line -> line.matches("\\*\\*\\d+\\. .*"))
-                                        .count());
+                .hasSize((int) guide.text()
+                        .lines()
+                        .filter(line -> line.matches("\\*\\*\\d+\\. .*"))
+                        .count());
         assertThat(guide.example().command()).contains("8081");
         assertThat(guide.load()).isBetween(50, 1000);
         var parts = guide.parts().stream().flatMap(List::stream).toList();
         assertThat(guide.faults())
-                .allMatch(fault ->
-                        parts.contains(fault.part())
-                                || parts.contains(fault.part().replaceFirst(" \\d$", "s")));
+                .allMatch(fault -> parts.contains(fault.part())
+                        || parts.contains(fault.part().replaceFirst(" \\d$", "s")));
         assertThat(guide.questions()).isNotEmpty().allMatch(question -> question.endsWith("?"));
-        assertThat(Class.forName(guide.mainClass()).getMethod("main", String[].class)).isNotNull();
+        assertThat(Class.forName(guide.mainClass()).getMethod("main", String[].class))
+                .isNotNull();
         assertThat(Traffic.class).isAssignableFrom(Class.forName(guide.packageName() + ".Clients"));
     }
 
     @ParameterizedTest
     @MethodSource("onsite.systems.run.SystemGuide#all")
     void everyExperimentSetsTheLoadThatItNamesAndUsesRealSwitches(SystemGuide guide) {
-        var switches =
-                guide.faults().stream()
-                        .flatMap(fault -> Stream.of(fault.on(), fault.off()))
-                        .toList();
+        var switches = guide.faults().stream()
+                .flatMap(fault -> Stream.of(fault.on(), fault.off()))
+                .toList();
         assertThat(guide.experiments().getFirst().setup()).isNotEmpty();
         for (var experiment : guide.experiments()) {
-            assertThat(experiment.setup())
-                    .allMatch(line -> switches.contains(line) || line.matches("load \\d+0"));
+            assertThat(experiment.setup()).allMatch(line -> switches.contains(line) || line.matches("load \\d+0"));
             var named = LOAD.matcher(experiment.watch());
             if (named.find()) {
                 assertThat(experiment.load())
@@ -81,9 +76,7 @@ class SystemGuideTest {
         var guide = SystemGuide.find("url-shortener").orElseThrow();
         assertThat(guide.name()).isEqualTo("URL shortener");
         assertThat(guide.faults())
-                .contains(
-                        new SystemGuide.Fault(
-                                "Slow the database", "slow 200", "slow 0", "Database", "+200 ms"));
+                .contains(new SystemGuide.Fault("Slow the database", "slow 200", "slow 0", "Database", "+200 ms"));
         assertThat(guide.experiments()).hasSize(5);
         assertThat(guide.experiments().getLast().question())
                 .isEqualTo("Create three links on three servers. Can you guess the fourth?");
@@ -93,8 +86,7 @@ class SystemGuideTest {
     /// With the default, the star's posts wouldn't slow anything down.
     @Test
     void pagesStartASystemAsItsExperimentsDo() {
-        assertThat(SystemGuide.find("news-feed").orElseThrow().options())
-                .isEqualTo(Map.of("fanout", "write"));
+        assertThat(SystemGuide.find("news-feed").orElseThrow().options()).isEqualTo(Map.of("fanout", "write"));
         assertThat(SystemGuide.find("chat").orElseThrow().options()).isEmpty();
     }
 }

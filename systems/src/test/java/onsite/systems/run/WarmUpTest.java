@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Timeout(180)
 class WarmUpTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /// A server only prints a line if its warm-up fails, so no other test would notice.
     @Tag("long")
@@ -35,11 +36,10 @@ class WarmUpTest {
         Class<?> server = Class.forName(guide.mainClass());
         WarmUp real = WarmUp.of(server);
         var ports = new ArrayList<Integer>();
-        WarmUp.Cast watched =
-                chosen -> {
-                    ports.addAll(chosen);
-                    return real.clients().connect(chosen);
-                };
+        WarmUp.Cast watched = chosen -> {
+            ports.addAll(chosen);
+            return real.clients().connect(chosen);
+        };
         Path scratch = Files.createDirectories(folder.resolve("scratch/0"));
         Files.writeString(scratch.resolve("data.db"), "left by a server that was killed");
 
@@ -73,9 +73,8 @@ class WarmUpTest {
             }
         }
         try (var database = Database.sqlite(folder.resolve("data.db"))) {
-            List<Long> clicks =
-                    database.read(
-                            db -> db.select("SELECT clicks FROM links").mapTo(long.class).list());
+            List<Long> clicks = database.read(db ->
+                    db.select("SELECT clicks FROM links").mapTo(long.class).list());
             assertThat(clicks).containsExactly(0L);
         }
         assertThat(folder).isDirectoryNotContaining("glob:**warm-up*");

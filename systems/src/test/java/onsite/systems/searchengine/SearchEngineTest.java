@@ -30,7 +30,9 @@ class SearchEngineTest {
     private static final int WRITERS = 4;
     private static final int DOCUMENTS = 100; // as many as a search returns
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ObjectMapper json = new ObjectMapper();
@@ -39,11 +41,7 @@ class SearchEngineTest {
     void findsRanksAndCompletes() throws Exception {
         List<String> withOneServer;
         try (var system = start(1)) {
-            put(
-                    system,
-                    "b",
-                    "Trees",
-                    "A binary search tree keeps its keys sorted. " + "x ".repeat(99));
+            put(system, "b", "Trees", "A binary search tree keeps its keys sorted. " + "x ".repeat(99));
             put(system, "c", "Sorting", "Merge sort splits, sorts and merges.");
             put(system, "a", "Searching", "Old text");
             put(system, "a", "Searching", "Binary search halves the range.");
@@ -82,24 +80,22 @@ class SearchEngineTest {
         }
     }
 
-    private void everyAcknowledgedDocumentSurvivesAKilledServer(RunningSystem system)
-            throws Exception {
+    private void everyAcknowledgedDocumentSurvivesAKilledServer(RunningSystem system) throws Exception {
         var halfway = new CountDownLatch(DOCUMENTS / 4);
         var acknowledged = new ConcurrentLinkedQueue<String>();
         try (var writers = Executors.newFixedThreadPool(WRITERS)) {
             for (int i = 0; i < DOCUMENTS; i++) {
                 String id = "new-" + i;
-                var _ =
-                        writers.submit(() -> {
-                            try {
-                                put(system, id, "New", "");
-                                acknowledged.add(id);
-                            } catch (IOException | AssertionError e) {
-                                // Its server was down.
-                            }
-                            halfway.countDown();
-                            return null;
-                        });
+                var _ = writers.submit(() -> {
+                    try {
+                        put(system, id, "New", "");
+                        acknowledged.add(id);
+                    } catch (IOException | AssertionError e) {
+                        // Its server was down.
+                    }
+                    halfway.countDown();
+                    return null;
+                });
             }
             halfway.await();
             system.kill(1);
@@ -107,7 +103,8 @@ class SearchEngineTest {
         assertThat(search(system, "new").get("partial").asBoolean()).isTrue();
         system.restart(1);
         assertThat(acknowledged).hasSizeGreaterThan(DOCUMENTS / 10);
-        var found = json.readTree(get(system, "/search?q=new&limit=" + DOCUMENTS).body());
+        var found =
+                json.readTree(get(system, "/search?q=new&limit=" + DOCUMENTS).body());
         assertThat(ids(found)).containsAll(acknowledged);
     }
 
@@ -117,8 +114,7 @@ class SearchEngineTest {
             port = free.getLocalPort();
         }
         return RunningSystem.start(
-                SystemGuide.find("search-engine").orElseThrow(),
-                new Launch(port, instances, folder, false, Map.of()));
+                SystemGuide.find("search-engine").orElseThrow(), new Launch(port, instances, folder, false, Map.of()));
     }
 
     private void put(RunningSystem system, String id, String title, String text) throws Exception {
@@ -141,11 +137,9 @@ class SearchEngineTest {
         return send(system, "GET", path, "");
     }
 
-    private HttpResponse<String> send(RunningSystem system, String method, String path, String body)
-            throws Exception {
-        var request =
-                HttpRequest.newBuilder(URI.create(system.address() + path))
-                        .method(method, HttpRequest.BodyPublishers.ofString(body));
+    private HttpResponse<String> send(RunningSystem system, String method, String path, String body) throws Exception {
+        var request = HttpRequest.newBuilder(URI.create(system.address() + path))
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 }

@@ -27,10 +27,9 @@ public record Application(
         Optional<String> link) {
 
     public Application {
-        List<Appointment> dates =
-                Stream.concat(next.stream(), later.stream().flatMap(List::stream))
-                        .sorted(Appointment.IN_ORDER)
-                        .toList();
+        List<Appointment> dates = Stream.concat(next.stream(), later.stream().flatMap(List::stream))
+                .sorted(Appointment.IN_ORDER)
+                .toList();
         next = dates.stream().findFirst();
         later = dates.size() < 2 ? Optional.empty() : Optional.of(dates.subList(1, dates.size()));
         if (link.filter(text -> !isLink(text)).isPresent()) {
@@ -47,7 +46,8 @@ public record Application(
         if (later.isEmpty()) { // the common case; a page may check thousands of applications
             return next.map(List::of).orElse(List.of());
         }
-        return Stream.concat(next.stream(), later.stream().flatMap(List::stream)).toList();
+        return Stream.concat(next.stream(), later.stream().flatMap(List::stream))
+                .toList();
     }
 
     public Stream<Appointment> dates(Appointment.Kind kind) {
@@ -78,17 +78,15 @@ public record Application(
     /// application afterward.
     public Application movedTo(Stage to, LocalDate today) {
         LocalDate first = stage.isAnswered() ? today.plusDays(1) : today;
-        return at(to).with(
-                        dates().stream()
-                                .filter(each -> !each.date().isBefore(first))
-                                .filter(each ->
-                                        switch (each.kind()) {
-                                            case INTERVIEW -> to.compareTo(Stage.OFFER) < 0;
-                                            case ANSWER -> to != Stage.SIGNED;
-                                            case DECISION, CHECK_IN -> false;
-                                            case OTHER -> true;
-                                        })
-                                .toList());
+        return at(to).with(dates().stream()
+                .filter(each -> !each.date().isBefore(first))
+                .filter(each -> switch (each.kind()) {
+                    case INTERVIEW -> to.compareTo(Stage.OFFER) < 0;
+                    case ANSWER -> to != Stage.SIGNED;
+                    case DECISION, CHECK_IN -> false;
+                    case OTHER -> true;
+                })
+                .toList());
     }
 
     public Application ended(Outcome outcome) {
@@ -122,14 +120,14 @@ public record Application(
     public Application after(Letter sent, LocalDate today) {
         return sent == Letter.DECLINE
                 ? ended(stage == Stage.OFFER ? Outcome.DECLINED : Outcome.WITHDRAWN)
-                : with(dates().stream().filter(date -> !isDone(date, sent, today)).toList());
+                : with(dates().stream()
+                        .filter(date -> !isDone(date, sent, today))
+                        .toList());
     }
 
     /// Of several interviews today, only the first is surely over.
     private boolean isDone(Appointment each, Letter sent, LocalDate today) {
-        boolean isOver =
-                each.date().isBefore(today)
-                        || each.date().equals(today) && next.equals(Optional.of(each));
+        boolean isOver = each.date().isBefore(today) || each.date().equals(today) && next.equals(Optional.of(each));
         return switch (each.kind()) {
             case INTERVIEW, DECISION -> (sent == Letter.THANKS || sent == Letter.STATUS) && isOver;
             case ANSWER -> sent == Letter.ACCEPT;

@@ -11,9 +11,8 @@ import onsite.exercise.Identified;
 /// @param time empty if nobody knows it, or if it doesn't matter
 /// @param words such as `Coding, 45 min`; may be empty
 public record Appointment(Kind kind, LocalDate date, Optional<LocalTime> time, String words) {
-    static final Comparator<Appointment> IN_ORDER =
-            Comparator.comparing(Appointment::date)
-                    .thenComparing(each -> each.time().orElse(LocalTime.MAX));
+    static final Comparator<Appointment> IN_ORDER = Comparator.comparing(Appointment::date)
+            .thenComparing(each -> each.time().orElse(LocalTime.MAX));
 
     /// What happens on that day.
     public enum Kind implements Identified {

@@ -21,10 +21,9 @@ public final class Board {
     private static final int PATIENCE_DAYS = 21;
 
     private static final int WEEK = 7;
-    private static final Comparator<FollowUp> BY_TIME =
-            Comparator.comparing(FollowUp::on)
-                    .thenComparing(each -> each.time().orElse(LocalTime.MAX))
-                    .thenComparing(each -> each.application().company());
+    private static final Comparator<FollowUp> BY_TIME = Comparator.comparing(FollowUp::on)
+            .thenComparing(each -> each.time().orElse(LocalTime.MAX))
+            .thenComparing(each -> each.application().company());
 
     private final List<Tracked> all;
     private final LocalDate today;
@@ -43,14 +42,12 @@ public final class Board {
     public Board(List<Tracked> all, LocalDate today) {
         this.all = List.copyOf(all);
         this.today = today;
-        this.signed =
-                all.stream()
-                        .filter(each -> each.now().isOpen() && each.now().stage() == Stage.SIGNED)
-                        .findFirst();
-        this.scheduled =
-                all.stream()
-                        .filter(each -> each.now().isOpen() && !each.now().dates().isEmpty())
-                        .toList();
+        this.signed = all.stream()
+                .filter(each -> each.now().isOpen() && each.now().stage() == Stage.SIGNED)
+                .findFirst();
+        this.scheduled = all.stream()
+                .filter(each -> each.now().isOpen() && !each.now().dates().isEmpty())
+                .toList();
         this.companies = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         this.onsites = new TreeMap<>();
         for (Tracked each : all) {
@@ -101,9 +98,8 @@ public final class Board {
 
     /// What tells an application from others at the same company; empty if there are none.
     public String role(Tracked application) {
-        boolean shared =
-                companies.getOrDefault(application.company(), List.of()).stream()
-                        .anyMatch(each -> !each.id().equals(application.id()));
+        boolean shared = companies.getOrDefault(application.company(), List.of()).stream()
+                .anyMatch(each -> !each.id().equals(application.id()));
         return shared ? application.now().role() : "";
     }
 
@@ -140,15 +136,11 @@ public final class Board {
     }
 
     private List<FollowUp> ranked(Stream<FollowUp> unranked) {
-        Comparator<FollowUp> byStage =
-                Comparator.comparing((FollowUp each) -> !each.application().now().isOpen())
-                        .thenComparing(
-                                each -> each.application().now().stage(),
-                                Comparator.reverseOrder());
+        Comparator<FollowUp> byStage = Comparator.comparing(
+                        (FollowUp each) -> !each.application().now().isOpen())
+                .thenComparing(each -> each.application().now().stage(), Comparator.reverseOrder());
         Predicate<FollowUp> isFirst =
-                each ->
-                        each.isPressing(today)
-                                || each.letter().equals(Optional.of(Letter.MORE_TIME));
+                each -> each.isPressing(today) || each.letter().equals(Optional.of(Letter.MORE_TIME));
         List<FollowUp> sorted = unranked.sorted(BY_TIME).toList();
         return Stream.of(
                         sorted.stream().filter(isFirst),
@@ -192,10 +184,9 @@ public final class Board {
     ///
     /// @param other from [#laterNews]
     public static LocalDate laterDeadline(LocalDate deadline, Optional<Tracked> other) {
-        LocalDate news =
-                other.flatMap(Board::news)
-                        .map(next -> next.date().plusDays(next.kind() == Kind.DECISION ? 2 : WEEK))
-                        .orElse(deadline);
+        LocalDate news = other.flatMap(Board::news)
+                .map(next -> next.date().plusDays(next.kind() == Kind.DECISION ? 2 : WEEK))
+                .orElse(deadline);
         LocalDate week = deadline.plusDays(WEEK);
         LocalDate day = news.isAfter(week) ? news : week;
         while (day.getDayOfWeek() == DayOfWeek.SATURDAY || day.getDayOfWeek() == DayOfWeek.SUNDAY) {
@@ -207,7 +198,8 @@ public final class Board {
     /// The offer of another company that needs an answer first.
     public Optional<Tracked> otherOffer(Tracked application) {
         return open().filter(each -> !each.equals(application))
-                .filter(each -> deadline(each).filter(date -> !date.isBefore(today)).isPresent())
+                .filter(each ->
+                        deadline(each).filter(date -> !date.isBefore(today)).isPresent())
                 .min(Comparator.comparing(each -> deadline(each).orElseThrow()));
     }
 

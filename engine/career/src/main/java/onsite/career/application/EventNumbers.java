@@ -11,13 +11,12 @@ public final class EventNumbers {
     private static final int NONE = 0;
 
     /// Signs that two dates of the same kind are the same event, strongest first.
-    private static final List<BiPredicate<Appointment, Appointment>> SAME =
-            List.of(
-                    Appointment::equals,
-                    (a, b) -> !a.words().isEmpty() && a.words().equals(b.words()),
-                    (a, b) -> a.date().equals(b.date()) && a.time().equals(b.time()),
-                    (a, b) -> a.date().equals(b.date()),
-                    (_, _) -> true);
+    private static final List<BiPredicate<Appointment, Appointment>> SAME = List.of(
+            Appointment::equals,
+            (a, b) -> !a.words().isEmpty() && a.words().equals(b.words()),
+            (a, b) -> a.date().equals(b.date()) && a.time().equals(b.time()),
+            (a, b) -> a.date().equals(b.date()),
+            (_, _) -> true);
 
     private EventNumbers() {}
 
@@ -29,8 +28,7 @@ public final class EventNumbers {
     /// A date that stays or moves keeps its number, and a new one gets the lowest that's free.
     ///
     /// @param numbers of the dates before the edit, in their order
-    public static List<Integer> after(
-            List<Appointment> before, List<Integer> numbers, List<Appointment> after) {
+    public static List<Integer> after(List<Appointment> before, List<Integer> numbers, List<Appointment> after) {
         List<Integer> result = new ArrayList<>(Collections.nCopies(after.size(), NONE));
         for (var same : SAME) {
             for (int i = 0; i < after.size(); i++) {

@@ -41,10 +41,9 @@ final class FollowUpRules {
             return events;
         }
         List<Integer> numbers = each.changes().getLast().events();
-        int highest =
-                each.changes().stream()
-                        .flatMap(change -> change.events().stream())
-                        .reduce(0, Math::max);
+        int highest = each.changes().stream()
+                .flatMap(change -> change.events().stream())
+                .reduce(0, Math::max);
         for (int i = 0; i < dates.size(); i++) {
             for (FollowUp next : appointment(each, dates.get(i)).toList()) {
                 // Asking for more time is a second event for the same deadline.
@@ -70,9 +69,9 @@ final class FollowUpRules {
         }
         return switch (now.outcome()) {
             case OPEN ->
-                    now.dates().isEmpty()
-                            ? withoutDate(each).stream()
-                            : now.dates().stream().flatMap(next -> appointment(each, next));
+                now.dates().isEmpty()
+                        ? withoutDate(each).stream()
+                        : now.dates().stream().flatMap(next -> appointment(each, next));
             case REJECTED -> afterRejection(each).stream();
             case DECLINED, WITHDRAWN -> Stream.empty();
         };
@@ -85,46 +84,24 @@ final class FollowUpRules {
         boolean over = date.isBefore(today);
         return switch (next.kind()) {
             case INTERVIEW ->
-                    over
-                            ? Stream.of(afterInterview(each, date))
-                                    .filter(email -> !isOvertaken(each, next, email))
-                            : Stream.of(
-                                    event(
-                                            each,
-                                            next,
-                                            words.isEmpty() ? "Interview" : words,
-                                            company + " " + each.now().stage().interview(),
-                                            words,
-                                            false));
+                over
+                        ? Stream.of(afterInterview(each, date)).filter(email -> !isOvertaken(each, next, email))
+                        : Stream.of(event(
+                                each,
+                                next,
+                                words.isEmpty() ? "Interview" : words,
+                                company + " " + each.now().stage().interview(),
+                                words,
+                                false));
             case DECISION ->
-                    over
-                            ? Stream.of(
-                                            checkIn(
-                                                    each,
-                                                    date.plusDays(1),
-                                                    "They wanted to decide "
-                                                            + Dates.in(date, today)
-                                                            + "."))
-                                    .filter(email -> !isOvertaken(each, next, email))
-                            : Stream.of(
-                                    event(
-                                            each,
-                                            next,
-                                            "Decision",
-                                            company + " decides",
-                                            words,
-                                            false));
+                over
+                        ? Stream.of(checkIn(
+                                        each, date.plusDays(1), "They wanted to decide " + Dates.in(date, today) + "."))
+                                .filter(email -> !isOvertaken(each, next, email))
+                        : Stream.of(event(each, next, "Decision", company + " decides", words, false));
             case ANSWER -> answer(each, next);
             case CHECK_IN -> Stream.of(checkIn(each, date, words));
-            case OTHER ->
-                    Stream.of(
-                            event(
-                                    each,
-                                    next,
-                                    words,
-                                    company + ": " + words,
-                                    "",
-                                    !date.isAfter(today)));
+            case OTHER -> Stream.of(event(each, next, words, company + ": " + words, "", !date.isAfter(today)));
         };
     }
 
@@ -134,16 +111,13 @@ final class FollowUpRules {
         List<Appointment> dates = each.now().dates();
         boolean thanks = email.letter().equals(Optional.of(Letter.THANKS));
         return dates.subList(dates.indexOf(past) + 1, dates.size()).stream()
-                .anyMatch(later ->
-                        thanks
-                                ? later.kind() == Kind.INTERVIEW && later.date().isBefore(today)
-                                : later.kind() != Kind.OTHER);
+                .anyMatch(later -> thanks
+                        ? later.kind() == Kind.INTERVIEW && later.date().isBefore(today)
+                        : later.kind() != Kind.OTHER);
     }
 
-    private static FollowUp event(
-            Tracked each, Appointment next, String brief, String title, String why, boolean due) {
-        return new FollowUp(
-                each, brief, title, why, next.date(), Optional.empty(), due, Optional.of(next));
+    private static FollowUp event(Tracked each, Appointment next, String brief, String title, String why, boolean due) {
+        return new FollowUp(each, brief, title, why, next.date(), Optional.empty(), due, Optional.of(next));
     }
 
     private FollowUp afterInterview(Tracked each, LocalDate date) {
@@ -154,30 +128,23 @@ final class FollowUpRules {
                         "Send " + each.company() + " a thank-you note",
                         "Your interview was " + Dates.in(date, today) + ".",
                         date.plusDays(1))
-                : checkIn(
-                        each,
-                        date.plusDays(CHECK_IN_DAYS),
-                        "Your interview was " + Dates.in(date, today) + ".");
+                : checkIn(each, date.plusDays(CHECK_IN_DAYS), "Your interview was " + Dates.in(date, today) + ".");
     }
 
     private Stream<FollowUp> answer(Tracked offer, Appointment date) {
         LocalDate deadline = date.date();
-        String want =
-                deadline.isBefore(today)
-                        ? "They wanted an answer " + Dates.in(deadline, today) + "."
-                        : "They want an answer " + Dates.in(deadline, today) + ".";
-        FollowUp answer =
-                event(
-                        offer,
-                        date,
-                        "Give your answer",
-                        "Give " + offer.company() + " your answer",
-                        want,
-                        !deadline.minusDays(1).isAfter(today));
+        String want = deadline.isBefore(today)
+                ? "They wanted an answer " + Dates.in(deadline, today) + "."
+                : "They want an answer " + Dates.in(deadline, today) + ".";
+        FollowUp answer = event(
+                offer,
+                date,
+                "Give your answer",
+                "Give " + offer.company() + " your answer",
+                want,
+                !deadline.minusDays(1).isAfter(today));
         Optional<Tracked> other = board.laterNews(offer, deadline);
-        if (other.isPresent()
-                && offer.sent(Letter.MORE_TIME).isEmpty()
-                && !deadline.isBefore(today)) {
+        if (other.isPresent() && offer.sent(Letter.MORE_TIME).isEmpty() && !deadline.isBefore(today)) {
             Appointment news = Board.news(other.get()).orElseThrow();
             String when = Dates.in(news.date(), today) + ".";
             return Stream.of(
@@ -189,10 +156,7 @@ final class FollowUpRules {
                                     + " "
                                     + (news.kind() == Kind.DECISION
                                             ? other.get().company() + " decides " + when
-                                            : "Your "
-                                                    + other.get().company()
-                                                    + " onsite is "
-                                                    + when),
+                                            : "Your " + other.get().company() + " onsite is " + when),
                             today),
                     answer);
         }
@@ -230,21 +194,21 @@ final class FollowUpRules {
 
     private Optional<FollowUp> usualCheckIn(Tracked each) {
         LocalDate news = each.lastNews(today);
-        List<LocalDate> before =
-                each.sent(Letter.STATUS).stream().filter(date -> !date.isBefore(news)).toList();
+        List<LocalDate> before = each.sent(Letter.STATUS).stream()
+                .filter(date -> !date.isBefore(news))
+                .toList();
         LocalDate last = before.isEmpty() ? news : before.getLast();
         LocalDate on = last.plusDays((long) CHECK_IN_DAYS * (before.size() + 1));
         return on.isAfter(news.plusDays(Tracked.SILENT_DAYS)) || each.isSilent(today)
                 ? Optional.empty()
-                : Optional.of(
-                        checkIn(
-                                each,
-                                on,
-                                (each.now().stage() == Stage.APPLIED && news.equals(each.since())
-                                                ? "You applied "
-                                                : "You last heard from them ")
-                                        + Dates.in(news, today)
-                                        + "."));
+                : Optional.of(checkIn(
+                        each,
+                        on,
+                        (each.now().stage() == Stage.APPLIED && news.equals(each.since())
+                                        ? "You applied "
+                                        : "You last heard from them ")
+                                + Dates.in(news, today)
+                                + "."));
     }
 
     private FollowUp checkIn(Tracked each, LocalDate on, String why) {
@@ -257,21 +221,19 @@ final class FollowUpRules {
             return Optional.empty();
         }
         if (each.sent(Letter.FEEDBACK).isEmpty() && !end.plusDays(FEEDBACK_DAYS).isBefore(today)) {
-            return Optional.of(
-                    todo(
-                            each,
-                            Letter.FEEDBACK,
-                            "Ask " + each.company() + " for feedback",
-                            "Many companies don't give any, but it's worth asking.",
-                            end));
+            return Optional.of(todo(
+                    each,
+                    Letter.FEEDBACK,
+                    "Ask " + each.company() + " for feedback",
+                    "Many companies don't give any, but it's worth asking.",
+                    end));
         }
-        return Stream.of(
-                        todo(
-                                each,
-                                Letter.REAPPLY,
-                                "Apply to " + each.company() + " again",
-                                "Many companies let you apply again after six months.",
-                                end.plusMonths(REAPPLY_MONTHS)))
+        return Stream.of(todo(
+                        each,
+                        Letter.REAPPLY,
+                        "Apply to " + each.company() + " again",
+                        "Many companies let you apply again after six months.",
+                        end.plusMonths(REAPPLY_MONTHS)))
                 .filter(_ -> each.sent(Letter.REAPPLY).isEmpty())
                 .filter(_ -> end.plusMonths(FORGET_MONTHS).isAfter(today))
                 .findFirst();
@@ -282,25 +244,16 @@ final class FollowUpRules {
         boolean offer = each.now().stage() == Stage.OFFER;
         return !each.now().stage().isAnswered()
                 ? Optional.empty()
-                : Optional.of(
-                        todo(
-                                each,
-                                Letter.DECLINE,
-                                offer
-                                        ? "Decline " + each.company() + "'s offer"
-                                        : "Withdraw from " + each.company(),
-                                "You signed with " + signed.company() + ".",
-                                signed.since()));
+                : Optional.of(todo(
+                        each,
+                        Letter.DECLINE,
+                        offer ? "Decline " + each.company() + "'s offer" : "Withdraw from " + each.company(),
+                        "You signed with " + signed.company() + ".",
+                        signed.since()));
     }
 
     private FollowUp todo(Tracked each, Letter letter, String title, String why, LocalDate on) {
         return new FollowUp(
-                each,
-                Letters.title(letter, each.now()),
-                title,
-                why,
-                on,
-                Optional.of(letter),
-                !on.isAfter(today));
+                each, Letters.title(letter, each.now()), title, why, on, Optional.of(letter), !on.isAfter(today));
     }
 }

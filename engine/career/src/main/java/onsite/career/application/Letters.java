@@ -21,17 +21,12 @@ public record Letters(Board board, String sender) {
             case REJECTED -> List.of(Letter.FEEDBACK, Letter.REAPPLY);
             case DECLINED, WITHDRAWN -> List.of(Letter.REAPPLY);
             case OPEN ->
-                    switch (now.stage()) {
-                        case APPLIED -> List.of(Letter.STATUS, Letter.DECLINE);
-                        case SCREEN, ONSITE ->
-                                List.of(
-                                        Letter.THANKS,
-                                        Letter.STATUS,
-                                        Letter.DEADLINE,
-                                        Letter.DECLINE);
-                        case OFFER -> List.of(Letter.MORE_TIME, Letter.ACCEPT, Letter.DECLINE);
-                        case SAVED, SIGNED -> List.of();
-                    };
+                switch (now.stage()) {
+                    case APPLIED -> List.of(Letter.STATUS, Letter.DECLINE);
+                    case SCREEN, ONSITE -> List.of(Letter.THANKS, Letter.STATUS, Letter.DEADLINE, Letter.DECLINE);
+                    case OFFER -> List.of(Letter.MORE_TIME, Letter.ACCEPT, Letter.DECLINE);
+                    case SAVED, SIGNED -> List.of();
+                };
         };
     }
 
@@ -44,13 +39,12 @@ public record Letters(Board board, String sender) {
         Application now = about.now();
         String name = Typed.firstName(now.contact());
         String greeting = name.isEmpty() ? "[name]" : name;
-        String text =
-                "Hi "
-                        + greeting
-                        + ",\n\n"
-                        + text(letter, about)
-                        + "\n\nBest,\n"
-                        + (sender.isEmpty() ? NO_SENDER : sender);
+        String text = "Hi "
+                + greeting
+                + ",\n\n"
+                + text(letter, about)
+                + "\n\nBest,\n"
+                + (sender.isEmpty() ? NO_SENDER : sender);
         return new Email(now.email(), subject(letter, now), text);
     }
 
@@ -62,8 +56,7 @@ public record Letters(Board board, String sender) {
             case DEADLINE -> "An update on my timeline";
             case FEEDBACK -> "Thank you, and a question";
             case REAPPLY -> "Reconnecting about a role at " + now.company();
-            case DECLINE ->
-                    now.stage() == Stage.OFFER ? "Your offer" : "Withdrawing my application";
+            case DECLINE -> now.stage() == Stage.OFFER ? "Your offer" : "Withdrawing my application";
             case ACCEPT -> "Accepting your offer";
         };
     }
@@ -74,8 +67,7 @@ public record Letters(Board board, String sender) {
             case STATUS -> status(about);
             case MORE_TIME -> moreTime(about);
             case DEADLINE -> deadline(about);
-            case FEEDBACK ->
-                    """
+            case FEEDBACK -> """
                     Thank you for letting me know. I'm disappointed, of course, but I enjoyed talking with you and the team.
 
                     Is there any feedback you can share? Even a sentence or two would help me prepare better next time.\
@@ -83,13 +75,13 @@ public record Letters(Board board, String sender) {
             case REAPPLY -> reapply(about);
             case DECLINE -> decline(about);
             case ACCEPT ->
-                    "Thank you again for the offer. I'm happy to accept, and I'm looking forward to joining "
-                            + about.company()
-                            + (about.now().role().isEmpty()
-                                    ? ""
-                                    : " as " + article(about.now().role()))
-                            + ".\n\nPlease send over the paperwork when it's ready, and let me know if you"
-                            + " need anything else from me.";
+                "Thank you again for the offer. I'm happy to accept, and I'm looking forward to joining "
+                        + about.company()
+                        + (about.now().role().isEmpty()
+                                ? ""
+                                : " as " + article(about.now().role()))
+                        + ".\n\nPlease send over the paperwork when it's ready, and let me know if you"
+                        + " need anything else from me.";
         };
     }
 
@@ -101,10 +93,9 @@ public record Letters(Board board, String sender) {
 
     private String thanks(Tracked about) {
         Application now = about.now();
-        String when =
-                about.lastInterview(board.today())
-                        .map(date -> " " + Dates.in(date, board.today()))
-                        .orElse("");
+        String when = about.lastInterview(board.today())
+                .map(date -> " " + Dates.in(date, board.today()))
+                .orElse("");
         return "Thank you for taking the time to talk with me"
                 + when
                 + ". I enjoyed our conversation about "
@@ -123,11 +114,10 @@ public record Letters(Board board, String sender) {
         Application now = about.now();
         Optional<LocalDate> interview = about.lastInterview(board.today());
         String stage = now.stage().interview();
-        Optional<LocalDate> planned =
-                now.dates(Appointment.Kind.INTERVIEW)
-                        .map(Appointment::date)
-                        .filter(date -> date.isAfter(board.today()))
-                        .findFirst();
+        Optional<LocalDate> planned = now.dates(Appointment.Kind.INTERVIEW)
+                .map(Appointment::date)
+                .filter(date -> date.isAfter(board.today()))
+                .findFirst();
         if (planned.isPresent()) {
             return "I'm looking forward to the "
                     + stage
@@ -160,18 +150,15 @@ public record Letters(Board board, String sender) {
     private String moreTime(Tracked offer) {
         Optional<LocalDate> deadline = Board.deadline(offer);
         Optional<Tracked> other = deadline.flatMap(date -> board.laterNews(offer, date));
-        String reason =
-                other.flatMap(Board::news)
-                        .map(next ->
-                                next.kind() == Appointment.Kind.DECISION
-                                        ? "Another company will let me know "
-                                                + Dates.in(next.date(), board.today())
-                                                + ", and I'd like to hear from them before I decide."
-                                        : "I have a final interview with another company "
-                                                + Dates.in(next.date(), board.today())
-                                                + ", and I'd like to see that through before I decide.")
-                        .orElse(
-                                "This is a big decision, and I'd like to think it through carefully.");
+        String reason = other.flatMap(Board::news)
+                .map(next -> next.kind() == Appointment.Kind.DECISION
+                        ? "Another company will let me know "
+                                + Dates.in(next.date(), board.today())
+                                + ", and I'd like to hear from them before I decide."
+                        : "I have a final interview with another company "
+                                + Dates.in(next.date(), board.today())
+                                + ", and I'd like to see that through before I decide.")
+                .orElse("This is a big decision, and I'd like to think it through carefully.");
         return "Thank you again for the offer. I'm really excited about it. "
                 + reason
                 + "\n\nCould I get back to you by "
@@ -189,9 +176,7 @@ public record Letters(Board board, String sender) {
                 + ".\n\nI'm very interested in "
                 + theRole(about.now())
                 + ", so I'd love to hear from you before I decide. Is there any chance "
-                + (about.isInterviewed(board.today())
-                        ? "you could let me know"
-                        : "we could finish the interviews")
+                + (about.isInterviewed(board.today()) ? "you could let me know" : "we could finish the interviews")
                 + " by then?";
     }
 
@@ -221,9 +206,7 @@ public record Letters(Board board, String sender) {
         }
         return "Thank you for the offer, and for the time you and the team spent with me. It wasn't an"
                 + " easy decision, but "
-                + (signed
-                        ? "I've accepted an offer from another company."
-                        : "I've decided not to accept it.")
+                + (signed ? "I've accepted an offer from another company." : "I've decided not to accept it.")
                 + "\n\nI enjoyed getting to know all of you, and I hope we can stay in touch.";
     }
 }

@@ -55,10 +55,7 @@ public record Odds(Stage stage, int passed, int decided, int waiting) {
         double rate = (double) passed / n;
         double z2 = NINETY_FIVE_PERCENT * NINETY_FIVE_PERCENT;
         double center = (rate + z2 / (2 * n)) / (1 + z2 / n);
-        double half =
-                NINETY_FIVE_PERCENT
-                        / (1 + z2 / n)
-                        * Math.sqrt(rate * (1 - rate) / n + z2 / (4.0 * n * n));
+        double half = NINETY_FIVE_PERCENT / (1 + z2 / n) * Math.sqrt(rate * (1 - rate) / n + z2 / (4.0 * n * n));
         return new Interval(Math.max(0, center - half), Math.min(1, center + half));
     }
 }

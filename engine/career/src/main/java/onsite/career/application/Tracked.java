@@ -18,12 +18,7 @@ public record Tracked(String id, List<Change> changes) {
     /// @param sent the email that the candidate sent
     /// @param on the day on which it happened, where the candidate lives
     /// @param events the [EventNumbers] of its dates, in their order
-    public record Change(
-            Application after,
-            Optional<Letter> sent,
-            Instant at,
-            LocalDate on,
-            List<Integer> events) {
+    public record Change(Application after, Optional<Letter> sent, Instant at, LocalDate on, List<Integer> events) {
         public Change {
             events = List.copyOf(events);
         }
@@ -87,13 +82,12 @@ public record Tracked(String id, List<Change> changes) {
         List<Change> stage = sinceThen();
         for (int i = stage.size() - 1; i >= 0; i--) {
             LocalDate until = i == stage.size() - 1 ? today : stage.get(i + 1).on();
-            Optional<LocalDate> date =
-                    stage.get(i)
-                            .after()
-                            .dates(Appointment.Kind.INTERVIEW)
-                            .map(Appointment::date)
-                            .filter(day -> !day.isAfter(until))
-                            .max(Comparator.naturalOrder());
+            Optional<LocalDate> date = stage.get(i)
+                    .after()
+                    .dates(Appointment.Kind.INTERVIEW)
+                    .map(Appointment::date)
+                    .filter(day -> !day.isAfter(until))
+                    .max(Comparator.naturalOrder());
             if (date.isPresent()) {
                 return date;
             }

@@ -19,28 +19,17 @@ record Budget(Terms most, Money reported, boolean frank, boolean checks, boolean
         Terms opening = setup.opening();
         long seed = setup.seed();
         Money base = opening.base();
-        Terms most =
-                opening.with(
-                                Part.BASE,
-                                more(
-                                        Part.BASE,
-                                        base,
-                                        base,
-                                        draw(seed, 1, room.baseMin(), room.baseMax())))
-                        .with(
+        Terms most = opening.with(Part.BASE, more(Part.BASE, base, base, draw(seed, 1, room.baseMin(), room.baseMax())))
+                .with(
+                        Part.STOCK,
+                        more(
                                 Part.STOCK,
-                                more(
-                                        Part.STOCK,
-                                        opening.stock(),
-                                        opening.stock(),
-                                        draw(seed, 2, room.stockMin(), room.stockMax())))
-                        .with(
-                                Part.SIGN_ON,
-                                more(
-                                        Part.SIGN_ON,
-                                        opening.signOn(),
-                                        base,
-                                        draw(seed, 3, room.signOnMin(), room.signOnMax())));
+                                opening.stock(),
+                                opening.stock(),
+                                draw(seed, 2, room.stockMin(), room.stockMax())))
+                .with(
+                        Part.SIGN_ON,
+                        more(Part.SIGN_ON, opening.signOn(), base, draw(seed, 3, room.signOnMin(), room.signOnMax())));
         long reported = most.average().cents() * draw(seed, 4, 101, 105) / 100;
         return new Budget(
                 most,

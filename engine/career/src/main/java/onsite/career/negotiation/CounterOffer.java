@@ -28,8 +28,7 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
     /// @param strength as in "I also bring …"
     /// @param perks more to ask for, one line each
     /// @param wouldWalk whether to say that the candidate can't accept the offer as it is
-    public record Note(
-            String to, String from, String strength, List<String> perks, boolean wouldWalk) {
+    public record Note(String to, String from, String strength, List<String> perks, boolean wouldWalk) {
         public Note {
             perks = List.copyOf(perks);
         }
@@ -56,20 +55,16 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
         Raise limit = Raise.limit(offered.base(), offered.stock());
         List<String> warnings = new ArrayList<>();
         for (Part part : Part.values()) {
-            Money more =
-                    switch (part) {
-                        case BASE -> limit.base();
-                        // Without a grant to start from, go by the base.
-                        case STOCK -> offered.stock().cents() == 0 ? offered.base() : limit.stock();
-                        case SIGN_ON -> limit.signOn();
-                    };
+            Money more = switch (part) {
+                case BASE -> limit.base();
+                // Without a grant to start from, go by the base.
+                case STOCK -> offered.stock().cents() == 0 ? offered.base() : limit.stock();
+                case SIGN_ON -> limit.signOn();
+            };
             Money most = offered.get(part).plus(more);
             if (wanted.get(part).compareTo(most) > 0) {
-                warnings.add(
-                        "Asking for %s is a big step. Without a strong reason, stay at or below %s."
-                                .formatted(
-                                        Sentences.got(part, exact(wanted.get(part))),
-                                        setup.words(most)));
+                warnings.add("Asking for %s is a big step. Without a strong reason, stay at or below %s."
+                        .formatted(Sentences.got(part, exact(wanted.get(part))), setup.words(most)));
             }
         }
         return warnings;
@@ -95,8 +90,7 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
 
         Best,
         %s
-        """
-                .formatted(
+        """.formatted(
                         to.isEmpty() ? "" : " " + to,
                         setup.company().replaceFirst("\\.$", ""),
                         asksForMoney() ? "numbers" : "details",
@@ -114,29 +108,20 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
     }
 
     private static String over(int years) {
-        List<String> numbers =
-                List.of("one year", "two years", "three years", "four years", "five years");
+        List<String> numbers = List.of("one year", "two years", "three years", "four years", "five years");
         return " over " + (years <= numbers.size() ? numbers.get(years - 1) : years + " years");
     }
 
     private String reasons() {
-        String rival =
-                setup.rival()
-                        .map(other ->
-                                "%s’s offer averages %s a year, but I’d rather join you. "
-                                        .formatted(other.company(), setup.words(other.average())))
-                        .orElse("");
-        String current =
-                setup.current()
-                        .map(pay ->
-                                "Your offer is below the "
-                                        + setup.words(pay)
-                                        + " a year I make now. ")
-                        .orElse("");
+        String rival = setup.rival()
+                .map(other -> "%s’s offer averages %s a year, but I’d rather join you. "
+                        .formatted(other.company(), setup.words(other.average())))
+                .orElse("");
+        String current = setup.current()
+                .map(pay -> "Your offer is below the " + setup.words(pay) + " a year I make now. ")
+                .orElse("");
         String strength = note.strength().replaceFirst("[.!]+$", "");
-        return current
-                + rival
-                + (strength.isEmpty() ? "" : "I’d bring " + strength + " to the team. ");
+        return current + rival + (strength.isEmpty() ? "" : "I’d bring " + strength + " to the team. ");
     }
 
     private Optional<String> ask(Part part, String name, String after) {
@@ -144,30 +129,24 @@ public record CounterOffer(Setup setup, Terms wanted, Terms top, Details details
         if (top.get(part).equals(offered)) {
             return Optional.empty();
         }
-        return Optional.of(
-                "- %s: %s%s%s%s"
-                        .formatted(
-                                name,
-                                exact(wanted.get(part)),
-                                top.get(part).equals(wanted.get(part))
-                                        ? ""
-                                        : " to " + exact(top.get(part)),
-                                after,
-                                offered.cents() == 0
-                                        ? ""
-                                        : " (you offered " + exact(offered) + ")"));
+        return Optional.of("- %s: %s%s%s%s"
+                .formatted(
+                        name,
+                        exact(wanted.get(part)),
+                        top.get(part).equals(wanted.get(part)) ? "" : " to " + exact(top.get(part)),
+                        after,
+                        offered.cents() == 0 ? "" : " (you offered " + exact(offered) + ")"));
     }
 
     private String sum() {
         FirstYear year = firstYear();
-        List<String> parts =
-                Stream.of(
-                                part(year.base(), " base"),
-                                part(year.bonus(), " bonus"),
-                                part(year.stock(), " stock"),
-                                part(year.signOn(), " sign-on"))
-                        .flatMap(Optional::stream)
-                        .toList();
+        List<String> parts = Stream.of(
+                        part(year.base(), " base"),
+                        part(year.bonus(), " bonus"),
+                        part(year.stock(), " stock"),
+                        part(year.signOn(), " sign-on"))
+                .flatMap(Optional::stream)
+                .toList();
         return (top.equals(wanted) ? "That comes to " : "At the low end, that comes to ")
                 + exact(year.total())
                 + " in the first year"

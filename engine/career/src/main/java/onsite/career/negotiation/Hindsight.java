@@ -28,31 +28,31 @@ public record Hindsight(Money gained, Money missed, List<Row> rows, Optional<Nex
         List<Money> best = new ArrayList<>();
         best.add(practice.best(State.first(practice.setup())));
         steps.forEach(step -> best.add(practice.best(step.after())));
-        List<Money> missed =
-                IntStream.range(0, steps.size())
-                        .mapToObj(i -> best.get(i).minus(best.get(i + 1)))
-                        .toList();
-        Optional<Integer> worst =
-                IntStream.range(0, steps.size())
-                        .boxed()
-                        .filter(i -> missed.get(i).cents() > 0)
-                        .max(Comparator.comparing(missed::get));
+        List<Money> missed = IntStream.range(0, steps.size())
+                .mapToObj(i -> best.get(i).minus(best.get(i + 1)))
+                .toList();
+        Optional<Integer> worst = IntStream.range(0, steps.size())
+                .boxed()
+                .filter(i -> missed.get(i).cents() > 0)
+                .max(Comparator.comparing(missed::get));
         var notes = new Notes(practice);
-        List<Row> rows =
-                IntStream.range(0, steps.size())
-                        .mapToObj(i -> {
-                            Step step = steps.get(i);
-                            boolean isWorst = worst.filter(w -> w == i).isPresent();
-                            return new Row(
-                                    step.before().day(),
-                                    practice.words().said(step),
-                                    notes.about(step, missed.get(i), isWorst && steps.size() > 1),
-                                    step.gained(),
-                                    missed.get(i));
-                        })
-                        .toList();
+        List<Row> rows = IntStream.range(0, steps.size())
+                .mapToObj(i -> {
+                    Step step = steps.get(i);
+                    boolean isWorst = worst.filter(w -> w == i).isPresent();
+                    return new Row(
+                            step.before().day(),
+                            practice.words().said(step),
+                            notes.about(step, missed.get(i), isWorst && steps.size() > 1),
+                            step.gained(),
+                            missed.get(i));
+                })
+                .toList();
         return new Hindsight(
-                practice.state().table().total().minus(practice.setup().opening().total()),
+                practice.state()
+                        .table()
+                        .total()
+                        .minus(practice.setup().opening().total()),
                 Money.sum(missed),
                 rows,
                 worst.flatMap(i -> next(practice, i)));
@@ -60,10 +60,9 @@ public record Hindsight(Money gained, Money missed, List<Row> rows, Optional<Nex
 
     private static Optional<Next> next(Negotiation practice, int i) {
         State before = practice.steps().get(i).before();
-        return practice.advice(before)
-                .map(move -> {
-                    var step = new Step(before, move, before, List.of());
-                    return new Next(i, before.day(), practice.words().said(step));
-                });
+        return practice.advice(before).map(move -> {
+            var step = new Step(before, move, before, List.of());
+            return new Next(i, before.day(), practice.words().said(step));
+        });
     }
 }

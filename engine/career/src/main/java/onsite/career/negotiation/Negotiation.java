@@ -46,7 +46,8 @@ public final class Negotiation {
         return new Negotiation(
                 setup,
                 rules,
-                Stream.concat(steps.stream(), Stream.of(rules.step(state, move))).toList());
+                Stream.concat(steps.stream(), Stream.of(rules.step(state, move)))
+                        .toList());
     }
 
     public Setup setup() {
@@ -94,7 +95,9 @@ public final class Negotiation {
 
     /// What a number in a move of this kind has to exceed.
     public Money now(Kind kind) {
-        return kind.part().map(state().table()::get).orElseGet(() -> state().table().average());
+        return kind.part()
+                .map(state().table()::get)
+                .orElseGet(() -> state().table().average());
     }
 
     /// What makes sense to say now.
@@ -115,10 +118,9 @@ public final class Negotiation {
         }
         for (Part part : Part.values()) {
             if (state.agreed().contains(part)) {
-                told.add(
-                        "You agreed on "
-                                + Sentences.got(part, setup.words(state.table().get(part)))
-                                + ".");
+                told.add("You agreed on "
+                        + Sentences.got(part, setup.words(state.table().get(part)))
+                        + ".");
             } else if (state.refused().contains(part)) {
                 told.add("There’s no more room on " + part.words() + ".");
             }
@@ -168,21 +170,21 @@ public final class Negotiation {
             case WRITING -> isTalking && isNew && state.day() == 0;
             case RANGE -> isTalking && isNew && !state.refused().contains(Part.BASE);
             case TIME ->
-                    isTalking
-                            && state.deadline() - state.day() < 3
-                            && state.timeAsked() < setup.recruiter().temper().extendsAt();
+                isTalking
+                        && state.deadline() - state.day() < 3
+                        && state.timeAsked() < setup.recruiter().temper().extendsAt();
             case DATA, REMOTE, RELOCATION, VACATION, EDUCATION -> isTalking && isNew;
             case CURRENT ->
-                    isTalking
-                            && isNew
-                            && setup.current()
-                                    .filter(pay -> pay.compareTo(state.table().average()) > 0)
-                                    .isPresent();
+                isTalking
+                        && isNew
+                        && setup.current()
+                                .filter(pay -> pay.compareTo(state.table().average()) > 0)
+                                .isPresent();
             case RIVAL -> isTalking && isNew && rivalIsHigher(state);
             case BLUFF -> isTalking && isNew && setup.rival().isEmpty();
             case BEST -> isTalking && isNew && !steps.isEmpty();
             case BASE, STOCK, SIGN_ON ->
-                    isTalking && kind.part().filter(state.agreed()::contains).isEmpty();
+                isTalking && kind.part().filter(state.agreed()::contains).isEmpty();
         };
     }
 
@@ -207,11 +209,10 @@ public final class Negotiation {
         if (!state.isOpen() || state.isFinal()) {
             return Optional.empty();
         }
-        List<Part> left =
-                Stream.of(Part.values())
-                        .filter(part -> !state.agreed().contains(part))
-                        .filter(part -> most().get(part).compareTo(state.table().get(part)) > 0)
-                        .toList();
+        List<Part> left = Stream.of(Part.values())
+                .filter(part -> !state.agreed().contains(part))
+                .filter(part -> most().get(part).compareTo(state.table().get(part)) > 0)
+                .toList();
         if (left.isEmpty()) {
             return Optional.empty();
         }
@@ -232,9 +233,9 @@ public final class Negotiation {
         }
         return left.stream()
                 .map(part -> Move.ask(part, rules.free(state, part)))
-                .filter(move ->
-                        move.amount().compareTo(state.table().get(move.kind().part().orElseThrow()))
-                                > 0)
+                .filter(move -> move.amount()
+                                .compareTo(state.table().get(move.kind().part().orElseThrow()))
+                        > 0)
                 .findFirst();
     }
 }

@@ -28,31 +28,29 @@ final class Notes {
             case OPENING -> throw new IllegalStateException("no move leads to an opening");
             case WRITING -> "That got you one more day.";
             case RANGE ->
-                    temper.sharesRange()
-                            ? "Good to know before you name a number."
-                            : name + " didn’t tell you, but it never hurts to ask.";
+                temper.sharesRange()
+                        ? "Good to know before you name a number."
+                        : name + " didn’t tell you, but it never hurts to ask.";
             case TIME -> "That got you " + Rules.MORE_DAYS + " more days.";
             case NO_MORE_TIME ->
-                    step.after().timeAsked() < temper.extendsAt()
-                            ? "Many deadlines can move. Ask again."
-                            : "You’d already gotten an extension.";
+                step.after().timeAsked() < temper.extendsAt()
+                        ? "Many deadlines can move. Ask again."
+                        : "You’d already gotten an extension.";
             case GRANTED ->
-                    hasMissed
-                            ? "You named your number too early. "
-                                    + name
-                                    + " would have gone up to "
-                                    + practice.setup().words(most(step))
-                                    + "."
-                            : "That was the most they could pay.";
+                hasMissed
+                        ? "You named your number too early. "
+                                + name
+                                + " would have gone up to "
+                                + practice.setup().words(most(step))
+                                + "."
+                        : "That was the most they could pay.";
             case LIMIT ->
-                    step.after()
-                                    .table()
-                                    .get(step.move().kind().part().orElseThrow())
-                                    .equals(most(step))
-                            ? "You aimed high, so you got the maximum."
-                            : "You aimed high, so you got the most "
-                                    + name
-                                    + " could offer without another reason.";
+                step.after()
+                                .table()
+                                .get(step.move().kind().part().orElseThrow())
+                                .equals(most(step))
+                        ? "You aimed high, so you got the maximum."
+                        : "You aimed high, so you got the most " + name + " could offer without another reason.";
             case STANDARD -> "You didn’t give a reason. Bring up market data first.";
             case BASE_IS_FIXED, NO_MORE -> "A no on one part isn’t a no on the others.";
             case AGREED -> "You’d already agreed on a number.";
@@ -63,17 +61,17 @@ final class Notes {
             case PERK -> "Perks are often easier to get than money. Get them in writing.";
             case NO_PERK -> "Each no costs some goodwill, so settle the money first.";
             case WALKED ->
-                    hasMissed
-                            ? "There was still more to get. Ask for it before you decide."
-                            : "By then, you’d heard their best offer.";
+                hasMissed
+                        ? "There was still more to get. Ask for it before you decide."
+                        : "By then, you’d heard their best offer.";
             case MATCHED, CANT_MATCH ->
-                    step.move().kind() == Kind.BLUFF
-                            ? "It worked this time. "
-                                    + name
-                                    + " asks for proof "
-                                    + temper.checksPercent() / 10
-                                    + " times out of 10."
-                            : "Another offer is the strongest reason you can give.";
+                step.move().kind() == Kind.BLUFF
+                        ? "It worked this time. "
+                                + name
+                                + " asks for proof "
+                                + temper.checksPercent() / 10
+                                + " times out of 10."
+                        : "Another offer is the strongest reason you can give.";
             case OURS_IS_HIGHER -> "That was no more than you already had.";
             case NOTHING_LEFT -> "There was nothing left to give.";
             case STRETCHED -> "It wasn’t. It never hurts to ask.";
@@ -81,16 +79,15 @@ final class Notes {
             case HEARD -> "Repeating yourself doesn’t help.";
             case TOO_LATE -> "You’d run out of days. Ask for more time first.";
             case PROOF ->
-                    step.after().end() == State.End.WITHDRAWN
-                            ? "You lost the offer over a lie."
-                            : "You had no letter to show, so the offer became final.";
+                step.after().end() == State.End.WITHDRAWN
+                        ? "You lost the offer over a lie."
+                        : "You had no letter to show, so the offer became final.";
             case NO_PROOF, WITHDRAWN -> throw new IllegalStateException("proof comes first");
             case FINAL -> "The offer was already final.";
             case SIGNED ->
-                    hasMissed
-                            ? "There was still more to get."
-                                    + (isWorst ? " This cost you the most." : "")
-                            : "By then, there was nothing more to get.";
+                hasMissed
+                        ? "There was still more to get." + (isWorst ? " This cost you the most." : "")
+                        : "By then, there was nothing more to get.";
         };
     }
 

@@ -23,27 +23,24 @@ public record Outcomes(Strategy strategy, Money average, int nothing, int lost) 
     public static final Terms OPENING = PracticeOffer.GOOGLE.setup(0).opening();
 
     /// What the numbers depend on.
-    public static final List<String> ASSUMPTIONS =
-            List.of(
-                    "The recruiters are simulated. Their rules follow common advice, not data about real negotiations.",
-                    "The first offer is a $180K base with a 20% bonus, $280K in stock over four years, and a $50K sign-on bonus.",
-                    "Each strategy meets each of the four recruiters 250 times, with a different budget each time.",
-                    "Every company can pay more than its first offer. Real ones sometimes can’t.",
-                    "Only a made-up offer can cost you the real one: when the recruiter asks for proof, one company in five withdraws. The average gain leaves those cases out.");
+    public static final List<String> ASSUMPTIONS = List.of(
+            "The recruiters are simulated. Their rules follow common advice, not data about real negotiations.",
+            "The first offer is a $180K base with a 20% bonus, $280K in stock over four years, and a $50K sign-on bonus.",
+            "Each strategy meets each of the four recruiters 250 times, with a different budget each time.",
+            "Every company can pay more than its first offer. Real ones sometimes can’t.",
+            "Only a made-up offer can cost you the real one: when the recruiter asks for proof, one company in five withdraws. The average gain leaves those cases out.");
 
     public static final List<Outcomes> ALL =
             Stream.of(Strategy.values()).map(Outcomes::of).toList();
 
     private static Outcomes of(Strategy strategy) {
-        List<Negotiation> ends =
-                IntStream.range(0, PRACTICES)
-                        .mapToObj(seed -> strategy.play(setup(seed, strategy == Strategy.RIVAL)))
-                        .toList();
-        List<Long> gains =
-                ends.stream()
-                        .filter(end -> end.state().end() == End.SIGNED)
-                        .map(end -> end.state().table().total().minus(OPENING.total()).cents())
-                        .toList();
+        List<Negotiation> ends = IntStream.range(0, PRACTICES)
+                .mapToObj(seed -> strategy.play(setup(seed, strategy == Strategy.RIVAL)))
+                .toList();
+        List<Long> gains = ends.stream()
+                .filter(end -> end.state().end() == End.SIGNED)
+                .map(end -> end.state().table().total().minus(OPENING.total()).cents())
+                .toList();
         long average = gains.stream().mapToLong(gain -> gain).sum() / Math.max(1, gains.size());
         long step = Money.of(1_000).cents();
         return new Outcomes(

@@ -11,14 +11,7 @@ import onsite.exercise.Identified;
 @SuppressWarnings("ImmutableEnumChecker") // records of numbers
 public enum PracticeOffer implements Identified {
     /// The guide's example of a senior engineer's offer, with Amazon's as the other one.
-    GOOGLE(
-            "Google",
-            Recruiter.PATIENT,
-            180,
-            20,
-            280,
-            50,
-            Optional.of(new Rival("Amazon", Money.of(335_000)))),
+    GOOGLE("Google", Recruiter.PATIENT, 180, 20, 280, 50, Optional.of(new Rival("Amazon", Money.of(335_000)))),
     STARTUP("Northwind", Recruiter.FOUNDER, 150, 0, 120, 0, Optional.empty()),
     BANK("Globex", Recruiter.POLICY, 170, 15, 100, 10, Optional.empty()),
     AGENCY("Initech", Recruiter.PUSHY, 165, 10, 160, 20, Optional.empty());
@@ -38,18 +31,16 @@ public enum PracticeOffer implements Identified {
             Optional<Rival> rival) {
         this.company = company;
         this.recruiter = recruiter;
-        this.opening =
-                new Terms(
-                        Money.of(1_000 * base),
-                        BigDecimal.valueOf(bonusPercent),
-                        Money.of(1_000 * stock),
-                        Money.of(1_000 * signOn));
+        this.opening = new Terms(
+                Money.of(1_000 * base),
+                BigDecimal.valueOf(bonusPercent),
+                Money.of(1_000 * stock),
+                Money.of(1_000 * signOn));
         this.rival = rival;
     }
 
     public Setup setup(long seed) {
-        return new Setup(
-                company, recruiter, Currency.getInstance("USD"), opening, rival, current(), seed);
+        return new Setup(company, recruiter, Currency.getInstance("USD"), opening, rival, current(), seed);
     }
 
     /// One offer is a pay cut, so that there's a reason to say so.

@@ -45,8 +45,7 @@ public enum Recruiter implements Identified {
 
     /// How much is left, from and to, in percent: of the base, of the stock, and for the sign-on of
     /// the base again.
-    record Room(
-            int baseMin, int baseMax, int stockMin, int stockMax, int signOnMin, int signOnMax) {}
+    record Room(int baseMin, int baseMax, int stockMin, int stockMax, int signOnMin, int signOnMax) {}
 
     /// @param patience how many requests can lead to nothing before the offer is final
     /// @param extendsAt which request for more time is granted

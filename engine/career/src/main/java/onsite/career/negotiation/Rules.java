@@ -22,8 +22,7 @@ import onsite.career.offer.Money;
 final class Rules {
     static final int MORE_DAYS = 3;
     private static final int PERCENT = 100;
-    private static final Set<Kind> REASONS =
-            Set.of(Kind.DATA, Kind.CURRENT, Kind.RIVAL, Kind.BLUFF);
+    private static final Set<Kind> REASONS = Set.of(Kind.DATA, Kind.CURRENT, Kind.RIVAL, Kind.BLUFF);
 
     private final Setup setup;
     private final Budget budget;
@@ -56,7 +55,8 @@ final class Rules {
     }
 
     private Step range(State state, Move move) {
-        Answer answer = new Answer(Reply.RANGE, Optional.of(Part.BASE), budget.most().base());
+        Answer answer =
+                new Answer(Reply.RANGE, Optional.of(Part.BASE), budget.most().base());
         return new Step(state, move, state.after(Kind.RANGE), List.of(answer));
     }
 
@@ -109,16 +109,13 @@ final class Rules {
         Part part = raised.get();
         Money amount = free(then, part);
         then = then.offers(then.table().with(part, amount));
-        Reply reply =
-                instant
-                        ? Reply.STRETCHED
-                        : kind == Kind.CURRENT
-                                ? Reply.PAY_CUT
-                                : other.isEmpty()
-                                        ? Reply.CONVINCED
-                                        : then.table().average().compareTo(other.get()) < 0
-                                                ? Reply.CANT_MATCH
-                                                : Reply.MATCHED;
+        Reply reply = instant
+                ? Reply.STRETCHED
+                : kind == Kind.CURRENT
+                        ? Reply.PAY_CUT
+                        : other.isEmpty()
+                                ? Reply.CONVINCED
+                                : then.table().average().compareTo(other.get()) < 0 ? Reply.CANT_MATCH : Reply.MATCHED;
         return new Step(state, move, then, List.of(new Answer(reply, raised, amount)));
     }
 
@@ -171,21 +168,15 @@ final class Rules {
             return about(state, move, then, Reply.GRANTED, part, granted);
         }
         if (wanted.compareTo(part.more(budget.most(), 2)) > 0) {
-            return refuse(
-                    state,
-                    move,
-                    state.lessPatient(1),
-                    new Answer(Reply.ABSURD, Optional.of(part), wanted));
+            return refuse(state, move, state.lessPatient(1), new Answer(Reply.ABSURD, Optional.of(part), wanted));
         }
         if (free.compareTo(now) <= 0) {
-            Reply reply =
-                    !hasReason(state)
-                                    && now.equals(setup.opening().get(part))
-                                    && budget.most().get(part).compareTo(now) > 0
-                            ? Reply.STANDARD
-                            : part == Part.BASE ? Reply.BASE_IS_FIXED : Reply.NO_MORE;
-            return refuse(
-                    state, move, state.refusing(part), new Answer(reply, Optional.of(part), now));
+            Reply reply = !hasReason(state)
+                            && now.equals(setup.opening().get(part))
+                            && budget.most().get(part).compareTo(now) > 0
+                    ? Reply.STANDARD
+                    : part == Part.BASE ? Reply.BASE_IS_FIXED : Reply.NO_MORE;
+            return refuse(state, move, state.refusing(part), new Answer(reply, Optional.of(part), now));
         }
         if (state.isLastDay()) {
             return refuse(state, move, state, Answer.of(Reply.TOO_LATE));
@@ -201,16 +192,11 @@ final class Rules {
     /// What the recruiter would pay now, given the reasons so far.
     Money free(State state, Part part) {
         Recruiter.Reasons reasons = setup.recruiter().reasons();
-        int percent =
-                reasons.none()
-                        + (state.used().contains(Kind.DATA) || state.used().contains(Kind.CURRENT)
-                                ? reasons.data()
-                                : 0)
-                        + (state.used().contains(Kind.RIVAL) || state.used().contains(Kind.BLUFF)
-                                ? reasons.rival()
-                                : 0)
-                        + (state.used().contains(Kind.BEST) ? reasons.best() : 0)
-                        + (budget.frank() && hasReason(state) ? PERCENT : 0);
+        int percent = reasons.none()
+                + (state.used().contains(Kind.DATA) || state.used().contains(Kind.CURRENT) ? reasons.data() : 0)
+                + (state.used().contains(Kind.RIVAL) || state.used().contains(Kind.BLUFF) ? reasons.rival() : 0)
+                + (state.used().contains(Kind.BEST) ? reasons.best() : 0)
+                + (budget.frank() && hasReason(state) ? PERCENT : 0);
         Money opening = setup.opening().get(part);
         long room = budget.most().get(part).minus(opening).cents();
         return opening.plus(part.steps(room / PERCENT * Math.min(PERCENT, percent)));
@@ -221,27 +207,21 @@ final class Rules {
         return Stream.of(Part.values())
                 .filter(part -> !state.agreed().contains(part))
                 .filter(part -> free(state, part).compareTo(state.table().get(part)) > 0)
-                .max(
-                        Comparator.comparing(
-                                part -> state.table().with(part, free(state, part)).total()));
+                .max(Comparator.comparing(
+                        part -> state.table().with(part, free(state, part)).total()));
     }
 
     private static Step step(State before, Move move, State after, Reply reply) {
         return new Step(before, move, after, List.of(Answer.of(reply)));
     }
 
-    private static Step about(
-            State before, Move move, State after, Reply reply, Part part, Money amount) {
+    private static Step about(State before, Move move, State after, Reply reply, Part part, Money amount) {
         return new Step(before, move, after, List.of(new Answer(reply, Optional.of(part), amount)));
     }
 
     /// Costs patience. With the last of it, the recruiter says that the offer is final.
     private static Step refuse(State before, Move move, State after, Answer answer) {
         State then = after.lessPatient(1);
-        return new Step(
-                before,
-                move,
-                then,
-                then.isFinal() ? List.of(answer, Answer.of(Reply.FINAL)) : List.of(answer));
+        return new Step(before, move, then, then.isFinal() ? List.of(answer, Answer.of(Reply.FINAL)) : List.of(answer));
     }
 }

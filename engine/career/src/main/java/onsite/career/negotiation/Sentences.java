@@ -53,10 +53,7 @@ final class Sentences {
         return switch (parts.size()) {
             case 1 -> parts.getFirst();
             case 2 -> parts.getFirst() + " and " + parts.getLast();
-            default ->
-                    String.join(", ", parts.subList(0, parts.size() - 1))
-                            + ", and "
-                            + parts.getLast();
+            default -> String.join(", ", parts.subList(0, parts.size() - 1)) + ", and " + parts.getLast();
         };
     }
 
@@ -71,66 +68,60 @@ final class Sentences {
     Saying saying(Kind kind, State state) {
         return switch (kind) {
             case SIGN -> new Saying(kind, "That works for me. I’m ready to sign.");
-            case WRITING ->
-                    new Saying(kind, "Thank you! Could you send me the details in writing?");
+            case WRITING -> new Saying(kind, "Thank you! Could you send me the details in writing?");
             case RANGE -> new Saying(kind, "What’s the salary range for this role?");
             case TIME ->
-                    new Saying(
-                            kind,
-                            "I’d like a little more time to think. Could I have until "
-                                    + state.until(state.deadline() + Rules.MORE_DAYS)
-                                    + "?");
+                new Saying(
+                        kind,
+                        "I’d like a little more time to think. Could I have until "
+                                + state.until(state.deadline() + Rules.MORE_DAYS)
+                                + "?");
             case DATA ->
-                    new Saying(
-                            kind,
-                            "From what I’ve seen, total comp at this level is about "
-                                    + setup.words(budget.reported())
-                                    + " a year. Could you get closer to that?");
+                new Saying(
+                        kind,
+                        "From what I’ve seen, total comp at this level is about "
+                                + setup.words(budget.reported())
+                                + " a year. Could you get closer to that?");
             case RIVAL ->
-                    new Saying(
-                            kind,
-                            rival()
-                                    + "’s offer comes to "
-                                    + setup.rival()
-                                            .map(rival -> setup.words(rival.average()))
-                                            .orElse("more")
-                                    + " a year. Could you match that?");
+                new Saying(
+                        kind,
+                        rival()
+                                + "’s offer comes to "
+                                + setup.rival()
+                                        .map(rival -> setup.words(rival.average()))
+                                        .orElse("more")
+                                + " a year. Could you match that?");
             case BLUFF ->
-                    new Saying(
-                            kind,
-                            "I have another offer for",
-                            Optional.of(suggested(kind, state)),
-                            "a year. Could you match that?");
+                new Saying(
+                        kind,
+                        "I have another offer for",
+                        Optional.of(suggested(kind, state)),
+                        "a year. Could you match that?");
             case CURRENT ->
-                    new Saying(
-                            kind,
-                            "I’d love to join, but this is below the "
-                                    + setup.current()
-                                            .map(pay -> setup.words(pay) + " a year")
-                                            .orElse("pay")
-                                    + " I make now. Can we close that gap?");
+                new Saying(
+                        kind,
+                        "I’d love to join, but this is below the "
+                                + setup.current()
+                                        .map(pay -> setup.words(pay) + " a year")
+                                        .orElse("pay")
+                                + " I make now. Can we close that gap?");
             case REMOTE, RELOCATION, VACATION, EDUCATION ->
-                    new Saying(kind, kind.perk().orElseThrow().request());
+                new Saying(kind, kind.perk().orElseThrow().request());
             case WALK -> new Saying(kind, "Thank you for the offer, but I’ve decided to pass.");
             case BEST -> new Saying(kind, "Is this your best offer?");
-            case BASE ->
-                    new Saying(
-                            kind,
-                            "I was hoping for a base of",
-                            Optional.of(suggested(kind, state)),
-                            ".");
+            case BASE -> new Saying(kind, "I was hoping for a base of", Optional.of(suggested(kind, state)), ".");
             case STOCK ->
-                    new Saying(
-                            kind,
-                            understanding(state) + raise(Part.STOCK, state),
-                            Optional.of(suggested(kind, state)),
-                            "?");
+                new Saying(
+                        kind,
+                        understanding(state) + raise(Part.STOCK, state),
+                        Optional.of(suggested(kind, state)),
+                        "?");
             case SIGN_ON ->
-                    new Saying(
-                            kind,
-                            understanding(state) + raise(Part.SIGN_ON, state),
-                            Optional.of(suggested(kind, state)),
-                            "?");
+                new Saying(
+                        kind,
+                        understanding(state) + raise(Part.SIGN_ON, state),
+                        Optional.of(suggested(kind, state)),
+                        "?");
         };
     }
 

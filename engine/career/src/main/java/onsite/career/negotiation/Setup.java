@@ -31,8 +31,7 @@ public record Setup(
     }
 
     public Setup withBonus(BigDecimal percent) {
-        return new Setup(
-                company, recruiter, currency, opening.withBonus(percent), rival, current, seed);
+        return new Setup(company, recruiter, currency, opening.withBonus(percent), rival, current, seed);
     }
 
     /// Such as `$190K`; see [Amounts].
@@ -43,11 +42,10 @@ public record Setup(
     /// The first offer, such as `a $180K base with a 20% bonus, $280K in stock over four years, and
     /// a $50K sign-on bonus`.
     public String terms() {
-        return Sentences.list(
-                Stream.of(Part.values())
-                        .filter(part -> part == Part.BASE || opening.get(part).cents() > 0)
-                        .map(this::part)
-                        .toList());
+        return Sentences.list(Stream.of(Part.values())
+                .filter(part -> part == Part.BASE || opening.get(part).cents() > 0)
+                .map(this::part)
+                .toList());
     }
 
     private String part(Part part) {
@@ -61,8 +59,6 @@ public record Setup(
 
     private String bonus() {
         BigDecimal percent = opening.bonusPercent().stripTrailingZeros();
-        return percent.signum() == 0
-                ? ""
-                : " with " + Sentences.a(percent.toPlainString() + "%") + " bonus";
+        return percent.signum() == 0 ? "" : " with " + Sentences.a(percent.toPlainString() + "%") + " bonus";
     }
 }

@@ -82,21 +82,11 @@ public record State(
     }
 
     State extended(int days) {
-        return new State(
-                table, day, deadline + days, patience, timeAsked, used, agreed, refused, end);
+        return new State(table, day, deadline + days, patience, timeAsked, used, agreed, refused, end);
     }
 
     State lessPatient(int by) {
-        return new State(
-                table,
-                day,
-                deadline,
-                Math.max(0, patience - by),
-                timeAsked,
-                used,
-                agreed,
-                refused,
-                end);
+        return new State(table, day, deadline, Math.max(0, patience - by), timeAsked, used, agreed, refused, end);
     }
 
     State askedForTime() {
@@ -104,42 +94,15 @@ public record State(
     }
 
     State after(Kind kind) {
-        return new State(
-                table,
-                day,
-                deadline,
-                patience,
-                timeAsked,
-                and(used, kind, Kind.class),
-                agreed,
-                refused,
-                end);
+        return new State(table, day, deadline, patience, timeAsked, and(used, kind, Kind.class), agreed, refused, end);
     }
 
     State agreedOn(Part part) {
-        return new State(
-                table,
-                day,
-                deadline,
-                patience,
-                timeAsked,
-                used,
-                and(agreed, part, Part.class),
-                refused,
-                end);
+        return new State(table, day, deadline, patience, timeAsked, used, and(agreed, part, Part.class), refused, end);
     }
 
     State refusing(Part part) {
-        return new State(
-                table,
-                day,
-                deadline,
-                patience,
-                timeAsked,
-                used,
-                agreed,
-                and(refused, part, Part.class),
-                end);
+        return new State(table, day, deadline, patience, timeAsked, used, agreed, and(refused, part, Part.class), end);
     }
 
     State ended(End how) {

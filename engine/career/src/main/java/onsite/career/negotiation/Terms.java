@@ -12,8 +12,7 @@ import onsite.career.offer.Money;
 public record Terms(Money base, BigDecimal bonusPercent, Money stock, Money signOn) {
     public static final int YEARS = 4;
 
-    public static final Terms NOTHING =
-            new Terms(Money.ZERO, BigDecimal.ZERO, Money.ZERO, Money.ZERO);
+    public static final Terms NOTHING = new Terms(Money.ZERO, BigDecimal.ZERO, Money.ZERO, Money.ZERO);
 
     public Money get(Part part) {
         return switch (part) {

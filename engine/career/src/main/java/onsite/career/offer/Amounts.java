@@ -11,17 +11,15 @@ public final class Amounts {
     private record Unit(int zeros, int decimals, String letter) {}
 
     private static final List<Unit> UNITS =
-            List.of(
-                    new Unit(0, 0, ""),
-                    new Unit(3, 1, "K"),
-                    new Unit(6, 2, "M"),
-                    new Unit(9, 2, "B"));
+            List.of(new Unit(0, 0, ""), new Unit(3, 1, "K"), new Unit(6, 2, "M"), new Unit(9, 2, "B"));
 
     private Amounts() {}
 
     /// Rounds to about four digits.
     public static String words(Money money, Currency currency) {
-        return (money.cents() < 0 ? "-" : "") + symbol(currency) + digits(money.amount().abs());
+        return (money.cents() < 0 ? "-" : "")
+                + symbol(currency)
+                + digits(money.amount().abs());
     }
 
     /// As short as [#words], unless that would round: `$187,450`. For quoting an offer.
@@ -30,9 +28,7 @@ public final class Amounts {
         long unit = cents < 100_000 ? 100 : cents < 100_000_000 ? 10_000 : 1_000_000;
         return cents % unit == 0
                 ? words(money, currency)
-                : symbol(currency)
-                        + String.format(
-                                Locale.US, cents % 100 == 0 ? "%,.0f" : "%,.2f", money.amount());
+                : symbol(currency) + String.format(Locale.US, cents % 100 == 0 ? "%,.0f" : "%,.2f", money.amount());
     }
 
     /// A number such as `100M`.
@@ -43,9 +39,7 @@ public final class Amounts {
     private static String digits(BigDecimal amount) {
         String digits = "";
         for (Unit unit : UNITS) {
-            BigDecimal scaled =
-                    amount.movePointLeft(unit.zeros())
-                            .setScale(unit.decimals(), RoundingMode.HALF_UP);
+            BigDecimal scaled = amount.movePointLeft(unit.zeros()).setScale(unit.decimals(), RoundingMode.HALF_UP);
             digits = plain(scaled) + unit.letter();
             if (scaled.compareTo(BigDecimal.valueOf(1000)) < 0) {
                 break;

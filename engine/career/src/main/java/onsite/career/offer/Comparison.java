@@ -21,12 +21,9 @@ public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
         }
     }
 
-    public static Comparison of(
-            List<Offer> offers, int years, BigDecimal pricePercent, Rates rates) {
+    public static Comparison of(List<Offer> offers, int years, BigDecimal pricePercent, Rates rates) {
         return new Comparison(
-                offers.stream().map(offer -> Pay.of(offer, years, pricePercent)).toList(),
-                pricePercent,
-                rates);
+                offers.stream().map(offer -> Pay.of(offer, years, pricePercent)).toList(), pricePercent, rates);
     }
 
     public boolean isInOneCurrency() {
@@ -56,10 +53,9 @@ public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
     /// Those that pay more first. Offers without a rate follow, one currency after the other.
     public List<Pay> ranked() {
         return pays.stream()
-                .sorted(
-                        Comparator.comparing((Pay pay) -> !unit(pay).equals(rates.base()))
-                                .thenComparing(pay -> unit(pay).getCurrencyCode())
-                                .thenComparing(pay -> worth(pay).negate()))
+                .sorted(Comparator.comparing((Pay pay) -> !unit(pay).equals(rates.base()))
+                        .thenComparing(pay -> unit(pay).getCurrencyCode())
+                        .thenComparing(pay -> worth(pay).negate()))
                 .toList();
     }
 
@@ -97,16 +93,14 @@ public record Comparison(List<Pay> pays, BigDecimal pricePercent, Rates rates) {
     ///
     /// @throws java.util.NoSuchElementException if a rate is missing
     public Money convert(Money money, Pay from, Pay to) {
-        return rates.convert(money, from.offer().currency(), to.offer().currency()).orElseThrow();
+        return rates.convert(money, from.offer().currency(), to.offer().currency())
+                .orElseThrow();
     }
 
     /// What an offer needs to pay as much as the best, in its own currency.
     public Gap gap(Pay less) {
         Pay best = best();
         return Gap.to(
-                less,
-                convert(best.total(), best, less),
-                convert(best.first().total(), best, less),
-                pricePercent);
+                less, convert(best.total(), best, less), convert(best.first().total(), best, less), pricePercent);
     }
 }

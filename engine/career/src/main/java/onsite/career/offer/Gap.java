@@ -32,32 +32,25 @@ public record Gap(Money total, Money firstYear, Money base, Optional<Money> stoc
                 total);
     }
 
-    private static Optional<Money> stock(
-            Offer offer, Money total, int years, BigDecimal pricePercent) {
+    private static Optional<Money> stock(Offer offer, Money total, int years, BigDecimal pricePercent) {
         Money probe = Money.of(1_000_000);
-        Grant grant =
-                offer.grants().stream()
-                        .filter(each -> each.afterMonths() == 0)
-                        .findFirst()
-                        .orElse(Grant.even(probe))
-                        .worth(probe);
+        Grant grant = offer.grants().stream()
+                .filter(each -> each.afterMonths() == 0)
+                .findFirst()
+                .orElse(Grant.even(probe))
+                .worth(probe);
         Money vested = new Vesting(grant).worth(12 * years, pricePercent);
         return vested.cents() == 0
                 ? Optional.empty()
                 : Optional.of(
-                        share(
-                                total,
-                                vested.amount()
-                                        .multiply(ALL)
-                                        .divide(probe.amount(), 12, RoundingMode.DOWN)));
+                        share(total, vested.amount().multiply(ALL).divide(probe.amount(), 12, RoundingMode.DOWN)));
     }
 
     /// The amount of which `percent` % are `total`.
     private static Money share(Money total, BigDecimal percent) {
-        return new Money(
-                BigDecimal.valueOf(total.cents())
-                        .multiply(ALL)
-                        .divide(percent, 0, RoundingMode.UP)
-                        .longValueExact());
+        return new Money(BigDecimal.valueOf(total.cents())
+                .multiply(ALL)
+                .divide(percent, 0, RoundingMode.UP)
+                .longValueExact());
     }
 }

@@ -9,12 +9,7 @@ import java.util.List;
 /// @param cliffMonths nothing vests earlier; what would have vests on that day
 /// @param afterMonths between the first day of work and the grant: 0 for the grant in the offer
 ///   letter, 12 for a refresher after a year
-public record Grant(
-        Stock stock,
-        List<BigDecimal> schedule,
-        int cliffMonths,
-        Frequency frequency,
-        int afterMonths) {
+public record Grant(Stock stock, List<BigDecimal> schedule, int cliffMonths, Frequency frequency, int afterMonths) {
 
     private static final BigDecimal ALL = BigDecimal.valueOf(100);
 
@@ -23,16 +18,13 @@ public record Grant(
         BigDecimal sum = schedule.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
         if (sum.compareTo(ALL) != 0) {
             throw new IllegalArgumentException(
-                    "the schedule adds up to "
-                            + sum.toPlainString()
-                            + "%: change it so that it adds up to 100%");
+                    "the schedule adds up to " + sum.toPlainString() + "%: change it so that it adds up to 100%");
         }
         if (schedule.stream().anyMatch(percent -> percent.signum() < 0)) {
             throw new IllegalArgumentException("a year of the schedule can't be negative");
         }
         if (cliffMonths < 0 || cliffMonths > 12 * schedule.size()) {
-            throw new IllegalArgumentException(
-                    "the cliff must be between 0 and " + 12 * schedule.size() + " months");
+            throw new IllegalArgumentException("the cliff must be between 0 and " + 12 * schedule.size() + " months");
         }
         if (afterMonths < 0) {
             throw new IllegalArgumentException("a grant can't start before the first day of work");
@@ -42,11 +34,7 @@ public record Grant(
     /// A grant that vests evenly over four years, every quarter.
     public static Grant even(Money value) {
         return new Grant(
-                new Stock.Value(value),
-                List.of(year(25), year(25), year(25), year(25)),
-                0,
-                Frequency.QUARTERLY,
-                0);
+                new Stock.Value(value), List.of(year(25), year(25), year(25), year(25)), 0, Frequency.QUARTERLY, 0);
     }
 
     /// The same schedule for another amount.

@@ -48,10 +48,9 @@ public record Offer(
 
     /// At today's price, without refreshers.
     public Money stock() {
-        return Money.sum(
-                grants.stream()
-                        .filter(grant -> grant.afterMonths() == 0)
-                        .map(grant -> grant.stock().value())
-                        .toList());
+        return Money.sum(grants.stream()
+                .filter(grant -> grant.afterMonths() == 0)
+                .map(grant -> grant.stock().value())
+                .toList());
     }
 }

@@ -43,16 +43,10 @@ public record Outlook(List<Sale> sales, Optional<BigDecimal> nothingPercent, Mon
         if (!options.exits().isEmpty()) {
             return options.exits().stream().map(Exit::value).toList();
         }
-        Money valuation =
-                Money.of(
-                        options.preferredPrice()
-                                .multiply(BigDecimal.valueOf(options.fullyDilutedShares())));
+        Money valuation = Money.of(options.preferredPrice().multiply(BigDecimal.valueOf(options.fullyDilutedShares())));
         boolean isUsual = valuation.compareTo(SMALL) >= 0 && valuation.compareTo(LARGE) <= 0;
         return isUsual || valuation.cents() == 0
                 ? List.of(Money.of(250_000_000), Money.of(500_000_000), LARGE)
-                : List.of(
-                        valuation.percent(BigDecimal.valueOf(50)),
-                        valuation,
-                        valuation.plus(valuation));
+                : List.of(valuation.percent(BigDecimal.valueOf(50)), valuation, valuation.plus(valuation));
     }
 }

@@ -26,25 +26,18 @@ public record Pay(Offer offer, List<YearOfPay> years) {
         Money yearly = offer.base().plus(offer.bonus());
         Money vestedBefore = Money.ZERO;
         for (int year = 1; year <= years; year++) {
-            Money signOn =
-                    year <= offer.signOn().size() ? offer.signOn().get(year - 1) : Money.ZERO;
+            Money signOn = year <= offer.signOn().size() ? offer.signOn().get(year - 1) : Money.ZERO;
             Money vested = vested(offer, 12 * year, pricePercent);
-            pay.add(
-                    new YearOfPay(
-                            year,
-                            yearly.plus(signOn),
-                            vested.minus(vestedBefore),
-                            offer.benefitsPerYear()));
+            pay.add(new YearOfPay(year, yearly.plus(signOn), vested.minus(vestedBefore), offer.benefitsPerYear()));
             vestedBefore = vested;
         }
         return new Pay(offer, pay);
     }
 
     private static Money vested(Offer offer, int months, BigDecimal pricePercent) {
-        return Money.sum(
-                offer.grants().stream()
-                        .map(grant -> new Vesting(grant).worth(months, pricePercent))
-                        .toList());
+        return Money.sum(offer.grants().stream()
+                .map(grant -> new Vesting(grant).worth(months, pricePercent))
+                .toList());
     }
 
     /// Sign-on and stock from the offer letter that come after these years, at today's price.
@@ -76,10 +69,9 @@ public record Pay(Offer offer, List<YearOfPay> years) {
 
     /// A year's pay on average, rounded to a cent.
     public Money average() {
-        return new Money(
-                BigDecimal.valueOf(total().cents())
-                        .divide(BigDecimal.valueOf(years.size()), 0, RoundingMode.HALF_UP)
-                        .longValueExact());
+        return new Money(BigDecimal.valueOf(total().cents())
+                .divide(BigDecimal.valueOf(years.size()), 0, RoundingMode.HALF_UP)
+                .longValueExact());
     }
 
     public YearOfPay first() {

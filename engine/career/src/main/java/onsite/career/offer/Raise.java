@@ -35,8 +35,7 @@ public record Raise(Money base, Money stock, Money signOn) {
         for (int part = 0; part < amounts.length && open > 1e-6; part++) {
             if (closing[part].cents() > 0) {
                 long needed = Math.ceilDiv(Math.round(open * closing[part].cents()), THOUSAND);
-                amounts[part] =
-                        new Money(THOUSAND * Math.min(needed, limits[part].cents() / THOUSAND));
+                amounts[part] = new Money(THOUSAND * Math.min(needed, limits[part].cents() / THOUSAND));
                 open -= share(amounts[part], closing[part]);
             }
         }
@@ -45,9 +44,7 @@ public record Raise(Money base, Money stock, Money signOn) {
 
     /// Whether the three parts together make up for the whole gap.
     public boolean closes(Gap gap) {
-        return share(stock, gap.stock().orElse(Money.ZERO))
-                        + share(base, gap.base())
-                        + share(signOn, gap.signOn())
+        return share(stock, gap.stock().orElse(Money.ZERO)) + share(base, gap.base()) + share(signOn, gap.signOn())
                 >= 1 - 1e-6;
     }
 

@@ -40,8 +40,7 @@ public record Rates(Currency base, Map<Currency, Rate> rates) {
         }
         return price(from)
                 .map(money.amount()::multiply)
-                .flatMap(inBase ->
-                        price(to).map(price -> inBase.divide(price, MathContext.DECIMAL128)))
+                .flatMap(inBase -> price(to).map(price -> inBase.divide(price, MathContext.DECIMAL128)))
                 .filter(amount -> amount.abs().compareTo(BigDecimal.TEN.pow(16)) < 0)
                 .map(Money::of);
     }

@@ -25,11 +25,7 @@ public record Sale(Money price, Money investors, Money others, Money yours, Mone
     /// The shares that one round sold.
     ///
     /// @param preference for all of them
-    private record Round(
-            BigDecimal shares,
-            BigDecimal preference,
-            boolean participating,
-            Optional<BigDecimal> cap) {
+    private record Round(BigDecimal shares, BigDecimal preference, boolean participating, Optional<BigDecimal> cap) {
 
         /// What they get for a price of a common share.
         BigDecimal paid(BigDecimal share) {
@@ -51,9 +47,7 @@ public record Sale(Money price, Money investors, Money others, Money yours, Mone
             return participating
                     ? cap.stream()
                             .flatMap(multiple ->
-                                    Stream.of(
-                                            each.multiply(multiple).subtract(each),
-                                            each.multiply(multiple)))
+                                    Stream.of(each.multiply(multiple).subtract(each), each.multiply(multiple)))
                     : Stream.of(each);
         }
     }
@@ -63,11 +57,9 @@ public record Sale(Money price, Money investors, Money others, Money yours, Mone
         BigDecimal share = share(options, rounds, price.amount());
         Money investors =
                 share.signum() == 0 ? price : Money.of(paid(rounds, share).min(price.amount()));
-        Money yours =
-                Money.of(
-                        BigDecimal.valueOf(options.shares())
-                                .multiply(share)
-                                .min(price.minus(investors).amount()));
+        Money yours = Money.of(BigDecimal.valueOf(options.shares())
+                .multiply(share)
+                .min(price.minus(investors).amount()));
         Money cost = Money.of(options.strike().multiply(BigDecimal.valueOf(options.shares())));
         return new Sale(
                 price,
@@ -81,49 +73,40 @@ public record Sale(Money price, Money investors, Money others, Money yours, Mone
     /// how much investors own.
     public Money payoutMax(StockOptions options) {
         boolean alwaysTakeBoth = options.participating() && options.cap().isEmpty();
-        return options.lacksInvestors()
-                        && !alwaysTakeBoth
-                        && price.compareTo(options.preferences()) > 0
+        return options.lacksInvestors() && !alwaysTakeBoth && price.compareTo(options.preferences()) > 0
                 ? of(options.withoutPreferences(), price).payout()
                 : payout;
     }
 
     /// The part of a payout that is yours if you've been there for this many years.
     public static Money vested(Money payout, StockOptions options, int years) {
-        return Money.of(
-                payout.amount()
-                        .multiply(BigDecimal.valueOf(options.vested(years)))
-                        .divide(BigDecimal.valueOf(options.shares()), EXACT));
+        return Money.of(payout.amount()
+                .multiply(BigDecimal.valueOf(options.vested(years)))
+                .divide(BigDecimal.valueOf(options.shares()), EXACT));
     }
 
     /// The lowest price of the company at which your options are worth anything.
     public static Money breakEven(StockOptions options) {
         List<Round> rounds = rounds(options);
-        return Money.of(
-                paid(rounds, options.strike())
-                        .add(common(options).multiply(options.strike()))
-                        .setScale(2, RoundingMode.UP));
+        return Money.of(paid(rounds, options.strike())
+                .add(common(options).multiply(options.strike()))
+                .setScale(2, RoundingMode.UP));
     }
 
     /// Later rounds sell shares at today's price, on the terms of the earlier ones.
     private static List<Round> rounds(StockOptions options) {
         List<Round> rounds = new ArrayList<>();
-        rounds.add(
-                new Round(
-                        BigDecimal.valueOf(options.preferredShares()),
-                        options.preferences().amount(),
-                        options.participating(),
-                        options.cap()));
+        rounds.add(new Round(
+                BigDecimal.valueOf(options.preferredShares()),
+                options.preferences().amount(),
+                options.participating(),
+                options.cap()));
         BigDecimal all = BigDecimal.valueOf(options.fullyDilutedShares());
         for (BigDecimal percent : options.dilution()) {
             BigDecimal sold =
                     all.multiply(percent).divide(BigDecimal.valueOf(100).subtract(percent), EXACT);
             rounds.add(
-                    new Round(
-                            sold,
-                            sold.multiply(options.preferredPrice()),
-                            options.participating(),
-                            options.cap()));
+                    new Round(sold, sold.multiply(options.preferredPrice()), options.participating(), options.cap()));
             all = all.add(sold);
         }
         return rounds;
@@ -134,9 +117,7 @@ public record Sale(Money price, Money investors, Money others, Money yours, Mone
     }
 
     private static BigDecimal paid(List<Round> rounds, BigDecimal share) {
-        return rounds.stream()
-                .map(round -> round.paid(share))
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        return rounds.stream().map(round -> round.paid(share)).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     /// The price of a common share. The sum that everybody gets grows with it, in straight lines

@@ -40,18 +40,12 @@ public record StockOptions(
         if (shares < 1) {
             throw new IllegalArgumentException("there must be at least one option");
         }
-        if (vestingYears < 1
-                || vestingYears > 10
-                || cliffMonths < 0
-                || cliffMonths > 12 * vestingYears) {
-            throw new IllegalArgumentException(
-                    "options must vest over 1 to 10 years, with the cliff before the end");
+        if (vestingYears < 1 || vestingYears > 10 || cliffMonths < 0 || cliffMonths > 12 * vestingYears) {
+            throw new IllegalArgumentException("options must vest over 1 to 10 years, with the cliff before the end");
         }
         if (preferredShares < 0 || shares + preferredShares > fullyDilutedShares) {
             throw new IllegalArgumentException(
-                    "your options and the investors' shares are more than all "
-                            + fullyDilutedShares
-                            + " shares");
+                    "your options and the investors' shares are more than all " + fullyDilutedShares + " shares");
         }
         if (strike.signum() < 0 || preferredPrice.signum() < 0 || preferences.cents() < 0) {
             throw new IllegalArgumentException("prices and preferences can't be negative");
@@ -60,25 +54,19 @@ public record StockOptions(
                         .multiply(BigDecimal.valueOf(fullyDilutedShares))
                         .compareTo(VALUE_MAX)
                 > 0) {
-            throw new IllegalArgumentException(
-                    "no company is worth that much: enter the price of one share");
+            throw new IllegalArgumentException("no company is worth that much: enter the price of one share");
         }
         if (cap.filter(multiple -> multiple.compareTo(BigDecimal.ONE) < 0).isPresent()) {
             throw new IllegalArgumentException("the cap must be at least 1 times the preferences");
         }
-        BigDecimal chances =
-                exits.stream().map(Exit::percent).reduce(BigDecimal.ZERO, BigDecimal::add);
+        BigDecimal chances = exits.stream().map(Exit::percent).reduce(BigDecimal.ZERO, BigDecimal::add);
         if (chances.compareTo(BigDecimal.valueOf(100)) > 0) {
-            throw new IllegalArgumentException(
-                    "the chances of all exits add up to "
-                            + chances.toPlainString()
-                            + "%: they can't be more than 100%");
+            throw new IllegalArgumentException("the chances of all exits add up to "
+                    + chances.toPlainString()
+                    + "%: they can't be more than 100%");
         }
-        if (dilution.stream()
-                .anyMatch(round ->
-                        round.signum() < 0 || round.compareTo(BigDecimal.valueOf(100)) >= 0)) {
-            throw new IllegalArgumentException(
-                    "a round must sell something, but not the whole company");
+        if (dilution.stream().anyMatch(round -> round.signum() < 0 || round.compareTo(BigDecimal.valueOf(100)) >= 0)) {
+            throw new IllegalArgumentException("a round must sell something, but not the whole company");
         }
     }
 

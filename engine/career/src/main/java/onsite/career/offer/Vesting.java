@@ -69,13 +69,11 @@ public final class Vesting {
     ///
     /// @param pricePercent the share price then, as a percentage of today's
     public Money worth(int months, BigDecimal pricePercent) {
-        long units =
-                tranches().stream()
-                        .filter(tranche -> tranche.month() <= months)
-                        .mapToLong(Tranche::units)
-                        .sum();
-        BigDecimal price =
-                grant.stock() instanceof Stock.Shares(long _, BigDecimal today) ? today : CENT;
+        long units = tranches().stream()
+                .filter(tranche -> tranche.month() <= months)
+                .mapToLong(Tranche::units)
+                .sum();
+        BigDecimal price = grant.stock() instanceof Stock.Shares(long _, BigDecimal today) ? today : CENT;
         return Money.of(
                 price.multiply(BigDecimal.valueOf(units)).multiply(pricePercent).movePointLeft(2));
     }

@@ -36,7 +36,9 @@ public record Coverage(List<Topic> topics, List<Story> stories) {
 
     /// How many of the topics a story is good for.
     public int uses(Story story) {
-        return (int) topics.stream().filter(topic -> story.answers().contains(topic.id())).count();
+        return (int) topics.stream()
+                .filter(topic -> story.answers().contains(topic.id()))
+                .count();
     }
 
     /// The story that a candidate would have to tell again and again, because it covers more than

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 /// @param aloud how long it takes to tell at a normal pace
 /// @param we each "we" in the action that hides who did the work
 /// @param remarks what to fix, in the order of the parts; those about the whole story come last
-public record Feedback(
-        Map<Part, Integer> shares, Duration aloud, List<Span> we, List<Remark> remarks) {
+public record Feedback(Map<Part, Integer> shares, Duration aloud, List<Span> we, List<Remark> remarks) {
     /// People speak 130 to 150 words a minute when they tell a story.
     static final int WORDS_PER_MINUTE = 140;
 
@@ -52,8 +51,7 @@ public record Feedback(
         return new Feedback(shares(words, all), aloud, we, remarks(story, words, aloud, we));
     }
 
-    private static List<Remark> remarks(
-            Story story, Map<Part, Integer> words, Duration aloud, List<Span> we) {
+    private static List<Remark> remarks(Story story, Map<Part, Integer> words, Duration aloud, List<Span> we) {
         List<Remark> remarks = new ArrayList<>();
         for (Part part : Part.values()) {
             if (count(words, part) == 0) {
@@ -61,20 +59,17 @@ public record Feedback(
             } else if (part == Part.ACTION) {
                 action(words, we).forEach(text -> remarks.add(new Remark(Optional.of(part), text)));
             } else if (part == Part.RESULT && !Numbers.areIn(story.part(part))) {
-                remarks.add(
-                        new Remark(
-                                Optional.of(part),
-                                Numbers.areIn(story.numbers())
-                                        ? "Use one of your numbers here."
-                                        : "Can you add a number? How many, how much, or how fast?"));
+                remarks.add(new Remark(
+                        Optional.of(part),
+                        Numbers.areIn(story.numbers())
+                                ? "Use one of your numbers here."
+                                : "Can you add a number? How many, how much, or how fast?"));
             }
         }
         boolean complete = Stream.of(Part.values()).allMatch(part -> count(words, part) > 0);
         if (aloud.compareTo(TOO_LONG) > 0) {
-            remarks.add(
-                    new Remark(
-                            Optional.empty(),
-                            "Cut it to two minutes. Interviewers will ask for the details they want."));
+            remarks.add(new Remark(
+                    Optional.empty(), "Cut it to two minutes. Interviewers will ask for the details they want."));
         } else if (complete && aloud.compareTo(TOO_SHORT) < 0) {
             remarks.add(new Remark(Optional.empty(), "Add detail: what did you try, and why?"));
         }
@@ -83,12 +78,11 @@ public record Feedback(
 
     private static List<String> action(Map<Part, Integer> words, List<Span> we) {
         List<String> remarks = new ArrayList<>();
-        int longestOther =
-                Stream.of(Part.values())
-                        .filter(part -> part != Part.ACTION)
-                        .mapToInt(part -> count(words, part))
-                        .max()
-                        .orElseThrow();
+        int longestOther = Stream.of(Part.values())
+                .filter(part -> part != Part.ACTION)
+                .mapToInt(part -> count(words, part))
+                .max()
+                .orElseThrow();
         if (count(words, Part.ACTION) * 5 < longestOther * 4) { // a few words don't matter
             remarks.add("Make this the longest part. It's what interviewers want to hear.");
         }
@@ -106,12 +100,11 @@ public record Feedback(
     private static Map<Part, Integer> shares(Map<Part, Integer> words, int all) {
         var shares = new EnumMap<Part, Integer>(Part.class);
         words.forEach((part, count) -> shares.put(part, all == 0 ? 0 : 100 * count / all));
-        int missing =
-                all == 0 ? 0 : 100 - shares.values().stream().mapToInt(Integer::intValue).sum();
+        int missing = all == 0
+                ? 0
+                : 100 - shares.values().stream().mapToInt(Integer::intValue).sum();
         Stream.of(Part.values())
-                .sorted(
-                        Comparator.comparingInt(
-                                part -> all == 0 ? 0 : -(100 * count(words, part) % all)))
+                .sorted(Comparator.comparingInt(part -> all == 0 ? 0 : -(100 * count(words, part) % all)))
                 .limit(missing)
                 .forEach(part -> shares.merge(part, 1, Integer::sum));
         return shares;

@@ -16,8 +16,7 @@ import onsite.exercise.interview.RoundType;
 /// @param numbers that prove it, for follow-up questions; may be empty
 /// @param answers the questions and principles that it's good for: slugs of questions and ids of
 ///   their themes
-public record Story(
-        String title, Map<Part, String> parts, String numbers, SortedSet<String> answers) {
+public record Story(String title, Map<Part, String> parts, String numbers, SortedSet<String> answers) {
     public Story {
         var copy = new EnumMap<Part, String>(Part.class);
         for (Part part : Part.values()) {
@@ -38,7 +37,6 @@ public record Story(
 
     /// Whether a question asks for a story at all, and not for an opinion.
     public static boolean isAskedFor(Question question) {
-        return question.round() == RoundType.BEHAVIORAL
-                && question.asks().startsWith("Tell me about");
+        return question.round() == RoundType.BEHAVIORAL && question.asks().startsWith("Tell me about");
     }
 }

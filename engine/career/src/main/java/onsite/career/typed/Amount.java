@@ -11,10 +11,9 @@ public record Amount(BigDecimal number, Optional<Currency> currency) {
     /// Refuses an amount that names another currency than the offer's.
     public Reading<BigDecimal> in(Currency offer) {
         return currency.filter(named -> !named.equals(offer))
-                .map(named ->
-                        Reading.<BigDecimal>refuse(
-                                "This amount is in %s, but the offer is in %s. Convert it, or change the offer's currency."
-                                        .formatted(named, offer)))
+                .map(named -> Reading.<BigDecimal>refuse(
+                        "This amount is in %s, but the offer is in %s. Convert it, or change the offer's currency."
+                                .formatted(named, offer)))
                 .orElse(Reading.of(number));
     }
 }

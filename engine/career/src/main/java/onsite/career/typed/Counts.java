@@ -11,8 +11,7 @@ final class Counts {
     private Counts() {}
 
     static Reading<Long> count(String text) {
-        Optional<Numeral> read =
-                Numeral.of(text.replaceFirst("(?i) (shares|options|rsus|units)$", ""));
+        Optional<Numeral> read = Numeral.of(text.replaceFirst("(?i) (shares|options|rsus|units)$", ""));
         if (read.isEmpty()) {
             return Reading.refuse(
                     isMoney(text)
@@ -29,9 +28,7 @@ final class Counts {
             String small = Numeral.written(numeral.decimal());
             return isWhole(numeral.decimal())
                     ? Reading.ask(
-                            "Does %s mean %s or %s?".formatted(text, large, small),
-                            Choice.of(large),
-                            Choice.of(small))
+                            "Does %s mean %s or %s?".formatted(text, large, small), Choice.of(large), Choice.of(small))
                     : Reading.ask("Does %s mean %s?".formatted(text, large), Choice.of(large));
         }
         return isWhole(number)
@@ -53,17 +50,14 @@ final class Counts {
                                         : numeral.get().grouped())
                                 .compareTo(PERCENT_MAX)
                         >= 0) {
-            return Reading.refuse(
-                    Typed.quoted(text) + " looks like an amount. Enter a percentage such as 15%.");
+            return Reading.refuse(Typed.quoted(text) + " looks like an amount. Enter a percentage such as 15%.");
         }
         BigDecimal number = numeral.get().decimal();
         if (!hasSign && number.signum() > 0 && number.compareTo(BigDecimal.ONE) < 0) {
             String large = Numeral.written(number.movePointRight(2)) + "%";
             String small = Numeral.written(number) + "%";
             return Reading.ask(
-                    "Does %s mean %s or %s?".formatted(text, large, small),
-                    Choice.of(large),
-                    Choice.of(small));
+                    "Does %s mean %s or %s?".formatted(text, large, small), Choice.of(large), Choice.of(small));
         }
         return Reading.of(number);
     }
@@ -71,10 +65,7 @@ final class Counts {
     static Reading<BigDecimal> factor(String text) {
         return Numeral.of(text.replaceFirst(" ?[xX×]$", ""))
                 .filter(numeral -> numeral.zeros() == 0)
-                .flatMap(numeral ->
-                        numeral.mark().equals(",")
-                                ? Optional.empty()
-                                : Optional.of(numeral.decimal()))
+                .flatMap(numeral -> numeral.mark().equals(",") ? Optional.empty() : Optional.of(numeral.decimal()))
                 .map(Reading::of)
                 .orElseGet(() -> Reading.refuse(Numeral.whyNot(text, "1.5")));
     }

@@ -13,9 +13,7 @@ import onsite.career.typed.Reading.Choice;
 /// Signs, codes and names of currencies.
 final class Currencies {
     /// Each line has the ways to write something, and the currencies that it can stand for.
-    private static final Map<String, List<Currency>> SIGNS =
-            signs(
-                    """
+    private static final Map<String, List<Currency>> SIGNS = signs("""
                     $ dollar dollars = USD CAD AUD NZD SGD HKD MXN TWD ARS CLP COP
                     us$ = USD
                     c$ ca$ can$ = CAD
@@ -48,10 +46,8 @@ final class Currencies {
     /// Signs for which no currency is much more likely than the others.
     private static final Set<String> SHARED = Set.of("¥", "￥", "kr", "kr.");
 
-    private static final Set<String> DOTS_FOR_THOUSANDS =
-            Set.of(
-                    "EUR", "BRL", "DKK", "NOK", "SEK", "PLN", "CZK", "HUF", "RON", "TRY", "IDR",
-                    "VND", "ARS", "CLP", "COP");
+    private static final Set<String> DOTS_FOR_THOUSANDS = Set.of(
+            "EUR", "BRL", "DKK", "NOK", "SEK", "PLN", "CZK", "HUF", "RON", "TRY", "IDR", "VND", "ARS", "CLP", "COP");
 
     private Currencies() {}
 
@@ -62,7 +58,8 @@ final class Currencies {
         }
         for (String line : table.lines().toList()) {
             String[] sides = line.split(" = ", 2);
-            var currencies = Stream.of(sides[1].split(" ")).map(Currency::getInstance).toList();
+            var currencies =
+                    Stream.of(sides[1].split(" ")).map(Currency::getInstance).toList();
             Stream.of(sides[0].split(" ")).forEach(sign -> signs.put(sign, currencies));
         }
         return Map.copyOf(signs);
@@ -81,8 +78,7 @@ final class Currencies {
         String sign = text.toLowerCase(Locale.ROOT);
         List<Currency> meanings = SIGNS.get(sign);
         if (meanings == null) {
-            return Reading.refuse(
-                    Typed.quoted(text) + " isn't a currency. Enter a code such as USD or EUR.");
+            return Reading.refuse(Typed.quoted(text) + " isn't a currency. Enter a code such as USD or EUR.");
         }
         if (known.filter(meanings::contains).isPresent()) {
             return Reading.of(known.orElseThrow());

@@ -19,22 +19,18 @@ import onsite.career.typed.Reading.Choice;
 ///
 /// @param isAhead whether a date without a year is today or later, rather than today or earlier
 record Days(String text, LocalDate today, boolean isAhead) {
-    private static final DateTimeFormatter FULL =
-            DateTimeFormatter.ofPattern("EEEE, MMMM d, uuuu", Locale.US);
+    private static final DateTimeFormatter FULL = DateTimeFormatter.ofPattern("EEEE, MMMM d, uuuu", Locale.US);
     private static final String YEAR = "([0-9]{4}|[0-9]{2})";
     private static final String DAY = "([0-9]{1,2})(?:st|nd|rd|th)?";
     private static final Pattern YEAR_FIRST =
             Pattern.compile("([0-9]{4})[-/.]([0-9]{1,2})[-/.]([0-9]{1,2})(?:[t ]00:00(?::00)?)?");
-    private static final Pattern NUMBERS =
-            Pattern.compile("([0-9]{1,2})([-/.]) ?([0-9]{1,2})(?:\\2 ?" + YEAR + "?)?");
+    private static final Pattern NUMBERS = Pattern.compile("([0-9]{1,2})([-/.]) ?([0-9]{1,2})(?:\\2 ?" + YEAR + "?)?");
     private static final Pattern MONTH_FIRST =
             Pattern.compile("([a-z]{3,9})\\.?[ -]?" + DAY + "(?:(?:, ?|[ -])" + YEAR + ")?");
     private static final Pattern DAY_FIRST =
             Pattern.compile(DAY + "\\.?[ -]?(?:of )?([a-zä]{3,9})\\.?(?:,?[ -]" + YEAR + ")?");
-    private static final Pattern WEEKDAY =
-            Pattern.compile("(?:(next|last|this|on) )?([a-z]{3,9})\\.?(?:,? (.+))?");
-    private static final Pattern RELATIVE =
-            Pattern.compile("(in )?([0-9]{1,3}|an?) (day|week|month)s?( ago)?");
+    private static final Pattern WEEKDAY = Pattern.compile("(?:(next|last|this|on) )?([a-z]{3,9})\\.?(?:,? (.+))?");
+    private static final Pattern RELATIVE = Pattern.compile("(in )?([0-9]{1,3}|an?) (day|week|month)s?( ago)?");
 
     /// A date without a year that missed today by this much may well be meant as it is.
     private static final int NEAR_DAYS = 14;
@@ -43,28 +39,27 @@ record Days(String text, LocalDate today, boolean isAhead) {
     private static final int SLIP_MONTHS = 3;
 
     /// The German months that don't begin like the English ones.
-    private static final Map<String, String> MONTHS =
-            Map.of(
-                    "mär",
-                    "mar",
-                    "märz",
-                    "mar",
-                    "mrz",
-                    "mar",
-                    "mai",
-                    "may",
-                    "juni",
-                    "jun",
-                    "juli",
-                    "jul",
-                    "okt",
-                    "oct",
-                    "oktober",
-                    "oct",
-                    "dez",
-                    "dec",
-                    "dezember",
-                    "dec");
+    private static final Map<String, String> MONTHS = Map.of(
+            "mär",
+            "mar",
+            "märz",
+            "mar",
+            "mrz",
+            "mar",
+            "mai",
+            "may",
+            "juni",
+            "jun",
+            "juli",
+            "jul",
+            "okt",
+            "oct",
+            "oktober",
+            "oct",
+            "dez",
+            "dec",
+            "dezember",
+            "dec");
 
     Reading<LocalDate> read() {
         String lower = text.toLowerCase(Locale.ROOT);
@@ -79,8 +74,7 @@ record Days(String text, LocalDate today, boolean isAhead) {
             return Reading.of(today.plus(relative.group(1) == null ? -count : count, unit));
         }
         Matcher words = WEEKDAY.matcher(lower);
-        Optional<DayOfWeek> weekday =
-                words.matches() ? named(DayOfWeek.values(), words.group(2)) : Optional.empty();
+        Optional<DayOfWeek> weekday = words.matches() ? named(DayOfWeek.values(), words.group(2)) : Optional.empty();
         if (weekday.isEmpty()) {
             return calendar(lower);
         }
@@ -88,14 +82,10 @@ record Days(String text, LocalDate today, boolean isAhead) {
             return weekday(weekday.get(), words.group(1) == null ? "" : words.group(1));
         }
         return calendar(words.group(3))
-                .then(date ->
-                        date.getDayOfWeek() == weekday.get()
-                                ? Reading.of(date)
-                                : Reading.ask(
-                                        "The weekday in "
-                                                + text
-                                                + " doesn't match the date. Is this the day?",
-                                        choice(date)));
+                .then(date -> date.getDayOfWeek() == weekday.get()
+                        ? Reading.of(date)
+                        : Reading.ask(
+                                "The weekday in " + text + " doesn't match the date. Is this the day?", choice(date)));
     }
 
     private Reading<LocalDate> weekday(DayOfWeek day, String word) {
@@ -105,9 +95,7 @@ record Days(String text, LocalDate today, boolean isAhead) {
             case "last" -> Reading.of(last);
             case "next" -> either(next, next.plusWeeks(1));
             default ->
-                    today.getDayOfWeek() == day
-                            ? either(today, isAhead ? next : last)
-                            : Reading.of(isAhead ? next : last);
+                today.getDayOfWeek() == day ? either(today, isAhead ? next : last) : Reading.of(isAhead ? next : last);
         };
     }
 
@@ -124,9 +112,7 @@ record Days(String text, LocalDate today, boolean isAhead) {
         LocalDate later = date.plusYears(1);
         return isAhead && !later.isBefore(today) && later.isBefore(today.plusMonths(SLIP_MONTHS))
                 ? Reading.ask(
-                        "%s is almost a year ago. Which day do you mean?".formatted(text),
-                        choice(later),
-                        choice(date))
+                        "%s is almost a year ago. Which day do you mean?".formatted(text), choice(later), choice(date))
                 : Reading.of(date);
     }
 
@@ -157,10 +143,7 @@ record Days(String text, LocalDate today, boolean isAhead) {
             String name = part(parts, startsWithMonth ? 1 : 2);
             Optional<Month> month = named(Month.values(), MONTHS.getOrDefault(name, name));
             if (month.isPresent()) {
-                return date(
-                        part(parts, 3),
-                        month.get().getValue(),
-                        number(parts, startsWithMonth ? 2 : 1));
+                return date(part(parts, 3), month.get().getValue(), number(parts, startsWithMonth ? 2 : 1));
             }
         }
         return refuse("isn't a date");
@@ -213,9 +196,8 @@ record Days(String text, LocalDate today, boolean isAhead) {
     }
 
     private Reading<LocalDate> refuse(String cause) {
-        return Reading.refuse(
-                "%s %s. Enter a date such as Mar 12 or %s-03-12."
-                        .formatted(Typed.quoted(text), cause, today.getYear()));
+        return Reading.refuse("%s %s. Enter a date such as Mar 12 or %s-03-12."
+                .formatted(Typed.quoted(text), cause, today.getYear()));
     }
 
     private static <T extends Enum<T>> Optional<T> named(T[] all, String start) {

@@ -10,23 +10,20 @@ final class Names {
     private static final Pattern TITLE =
             Pattern.compile("(?i)(dr|prof|professor|mr|mrs|ms|mx|miss|sir|herr|frau|mme)\\.?");
     private static final Pattern NO_NAME =
-            Pattern.compile(
-                    "(?i)(the|recruit\\w*|talent|hr|hiring|team|manager|engineer\\w*|senior|technical"
-                            + "|sourcer|head|lead|director|founder|ceo|cto|vp|ph\\.?d|mba|jr|sr|tbd"
-                            + "|unknown|n/a)\\.?|.*[@0-9].*|\\P{L}*");
+            Pattern.compile("(?i)(the|recruit\\w*|talent|hr|hiring|team|manager|engineer\\w*|senior|technical"
+                    + "|sourcer|head|lead|director|founder|ceo|cto|vp|ph\\.?d|mba|jr|sr|tbd"
+                    + "|unknown|n/a)\\.?|.*[@0-9].*|\\P{L}*");
 
     private Names() {}
 
     static String first(String text) {
-        String[] parts =
-                text.replaceAll("\\(.*?\\)|<.*?>|\"| [-–—|] .*| (at|from) .*", " ").split(",", -1);
+        String[] parts = text.replaceAll("\\(.*?\\)|<.*?>|\"| [-–—|] .*| (at|from) .*", " ")
+                .split(",", -1);
         List<String> words = words(parts[0]);
         List<String> second = parts.length > 1 ? words(parts[1]) : List.of();
         // "Chen, Maya" and "van der Berg, Anna", but not "Maya Chen, Acme" or "Maya, recruiter".
-        boolean isSurname =
-                words.stream().filter(word -> !isTitle(word)).count() == 1
-                        || (!words.isEmpty()
-                                && words.getFirst().matches("(?i)van|von|de|del|da|di|la|le|al"));
+        boolean isSurname = words.stream().filter(word -> !isTitle(word)).count() == 1
+                || (!words.isEmpty() && words.getFirst().matches("(?i)van|von|de|del|da|di|la|le|al"));
         if (isSurname && !second.isEmpty() && second.stream().noneMatch(Names::isNoName)) {
             return given(second.stream().filter(word -> !isTitle(word)).toList());
         }

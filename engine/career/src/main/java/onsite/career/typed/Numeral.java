@@ -20,16 +20,13 @@ import java.util.regex.Pattern;
 record Numeral(BigDecimal grouped, BigDecimal decimal, String mark, int zeros) {
     static final BigDecimal MAX = BigDecimal.TEN.pow(13);
 
-    private static final Pattern PARTS =
-            Pattern.compile("([0-9.,](?:[0-9.,_'’ ]*[0-9])?) ?([a-z]*)\\.?");
+    private static final Pattern PARTS = Pattern.compile("([0-9.,](?:[0-9.,_'’ ]*[0-9])?) ?([a-z]*)\\.?");
     private static final Pattern EITHER = Pattern.compile("[1-9][0-9]{0,2}([.,])[0-9]{3}");
     private static final Pattern PLAIN = Pattern.compile("[0-9]{1,15}|[0-9]{0,15}[.,][0-9]{1,9}");
 
     /// The groups of two digits are India's: 12,00,000.
-    private static final Pattern GROUPS =
-            Pattern.compile(
-                    "([1-9][0-9]{0,2}([.,_'’ ])[0-9]{3}(?:\\2[0-9]{3}){0,3}"
-                            + "|[1-9][0-9]?(?:,[0-9]{2}){1,4},[0-9]{3})(?:([.,])([0-9]{1,9}))?");
+    private static final Pattern GROUPS = Pattern.compile("([1-9][0-9]{0,2}([.,_'’ ])[0-9]{3}(?:\\2[0-9]{3}){0,3}"
+            + "|[1-9][0-9]?(?:,[0-9]{2}){1,4},[0-9]{3})(?:([.,])([0-9]{1,9}))?");
 
     private static final Map<String, Integer> ZEROS = words();
 
@@ -42,9 +39,7 @@ record Numeral(BigDecimal grouped, BigDecimal decimal, String mark, int zeros) {
                         7, "cr crore crores",
                         9, "b bn mrd billion")
                 .forEach((count, words) ->
-                        Pattern.compile(" ")
-                                .splitAsStream(words)
-                                .forEach(word -> zeros.put(word, count)));
+                        Pattern.compile(" ").splitAsStream(words).forEach(word -> zeros.put(word, count)));
         return Map.copyOf(zeros);
     }
 
@@ -58,8 +53,7 @@ record Numeral(BigDecimal grouped, BigDecimal decimal, String mark, int zeros) {
         Matcher either = EITHER.matcher(digits);
         if (either.matches()) {
             var decimal = new BigDecimal(digits.replace(',', '.')).movePointRight(zeros);
-            return Optional.of(
-                    new Numeral(decimal.movePointRight(3), decimal, either.group(1), zeros));
+            return Optional.of(new Numeral(decimal.movePointRight(3), decimal, either.group(1), zeros));
         }
         return plain(digits)
                 .map(number -> new BigDecimal(number).movePointRight(zeros))

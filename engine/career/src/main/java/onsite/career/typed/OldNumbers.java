@@ -11,8 +11,7 @@ import java.util.regex.Pattern;
 /// input.
 public final class OldNumbers {
     private static final Pattern NUMBER =
-            Pattern.compile(
-                    "([0-9]{1,15}|[0-9]{1,3}(?:[,_][0-9]{3}){1,4})(\\.[0-9]{1,9})?([kmb]?)");
+            Pattern.compile("([0-9]{1,15}|[0-9]{1,3}(?:[,_][0-9]{3}){1,4})(\\.[0-9]{1,9})?([kmb]?)");
 
     private OldNumbers() {}
 
@@ -30,9 +29,7 @@ public final class OldNumbers {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        String digits =
-                parts.group(1).replaceAll("[,_]", "")
-                        + (parts.group(2) == null ? "" : parts.group(2));
+        String digits = parts.group(1).replaceAll("[,_]", "") + (parts.group(2) == null ? "" : parts.group(2));
         int zeros = parts.group(3).isEmpty() ? 0 : 3 + 3 * "kmb".indexOf(parts.group(3));
         return Optional.of(new BigDecimal(digits).movePointRight(zeros))
                 .filter(number -> number.compareTo(Numeral.MAX) <= 0);

@@ -55,9 +55,7 @@ public sealed interface Reading<T> {
             case Value<T> _ -> "";
             case Refused<T>(String sentence) -> sentence;
             case Question<T>(String sentence, List<Choice> choices) ->
-                    choices.stream()
-                            .map(Choice::text)
-                            .collect(Collectors.joining(" or ", sentence + " Write ", "."));
+                choices.stream().map(Choice::text).collect(Collectors.joining(" or ", sentence + " Write ", "."));
         };
     }
 
@@ -69,8 +67,7 @@ public sealed interface Reading<T> {
     default <U> Reading<U> then(Function<T, Reading<U>> next) {
         return switch (this) {
             case Value<T>(T value) -> next.apply(value);
-            case Question<T>(String sentence, List<Choice> choices) ->
-                    new Question<>(sentence, choices);
+            case Question<T>(String sentence, List<Choice> choices) -> new Question<>(sentence, choices);
             case Refused<T>(String sentence) -> new Refused<>(sentence);
         };
     }

@@ -22,13 +22,11 @@ final class Sums {
 
     private static final BigDecimal THOUSAND = BigDecimal.valueOf(1000);
     private static final Pattern FILLER =
-            Pattern.compile(
-                    "(?i)^(?:~|≈|about |approx\\.? |ca\\. )|[.,][-–](?![0-9])| (?:gross|brutto)\\b");
+            Pattern.compile("(?i)^(?:~|≈|about |approx\\.? |ca\\. )|[.,][-–](?![0-9])| (?:gross|brutto)\\b");
     private static final Pattern PERIOD =
-            Pattern.compile(
-                    "(?i)(?: ?/ ?| per | an? | ?(?=p\\.?a\\.?$)| (?=annually|yearly|monthly|hourly))"
-                            + "(?:(y|yr|year|yearly|annum|annually|p\\.?a)|(mo|month|monthly)"
-                            + "|(h|hr|hour|hourly|day|wk|week)|(share|sh))\\.?$");
+            Pattern.compile("(?i)(?: ?/ ?| per | an? | ?(?=p\\.?a\\.?$)| (?=annually|yearly|monthly|hourly))"
+                    + "(?:(y|yr|year|yearly|annum|annually|p\\.?a)|(mo|month|monthly)"
+                    + "|(h|hr|hour|hourly|day|wk|week)|(share|sh))\\.?$");
     private static final Pattern AROUND = Pattern.compile("([^0-9]*?) ?([.,]?[0-9].*)");
 
     private final String text;
@@ -57,21 +55,17 @@ final class Sums {
             return amount.then(this::plausible);
         }
         if (!isYearly) {
-            return Reading.refuse(
-                    Typed.quoted(text)
-                            + " is a rate. Enter "
-                            + (kind == Kind.PRICE ? "the price of one share." : "the total."));
+            return Reading.refuse(Typed.quoted(text)
+                    + " is a rate. Enter "
+                    + (kind == Kind.PRICE ? "the price of one share." : "the total."));
         }
         if (period.group(2) != null && amount instanceof Reading.Value<Amount>(Amount month)) {
             BigDecimal year = month.number().multiply(BigDecimal.valueOf(12));
-            return Reading.ask(
-                    text + " is monthly. Are there 12 payments a year?",
-                    choice(year, month.currency()));
+            return Reading.ask(text + " is monthly. Are there 12 payments a year?", choice(year, month.currency()));
         }
-        return Reading.refuse(
-                Typed.quoted(text)
-                        + " isn't per year. Multiply it by the hours, days or months you're paid"
-                        + " for: 40 hours a week are 2,080 a year.");
+        return Reading.refuse(Typed.quoted(text)
+                + " isn't per year. Multiply it by the hours, days or months you're paid"
+                + " for: 40 hours a week are 2,080 a year.");
     }
 
     private Reading<Amount> amount(String written) {
@@ -96,7 +90,8 @@ final class Sums {
                 if (!after.isEmpty()) {
                     signs.add(after);
                 }
-                if (signs.isEmpty() && (numeral.get().zeros() == 5 || numeral.get().zeros() == 7)) {
+                if (signs.isEmpty()
+                        && (numeral.get().zeros() == 5 || numeral.get().zeros() == 7)) {
                     signs.add("rupees");
                 }
                 return signs.stream().allMatch(Currencies::isSign)
@@ -110,11 +105,10 @@ final class Sums {
 
     /// A code settles a sign, as in `$120k CAD`.
     private Reading<Optional<Currency>> currency(List<String> signs, String number) {
-        Optional<Currency> code =
-                signs.stream()
-                        .filter(sign -> sign.matches("[A-Za-z]{3}"))
-                        .flatMap(sign -> Currencies.read(sign).found().stream())
-                        .findFirst();
+        Optional<Currency> code = signs.stream()
+                .filter(sign -> sign.matches("[A-Za-z]{3}"))
+                .flatMap(sign -> Currencies.read(sign).found().stream())
+                .findFirst();
         Optional<Currency> named = Optional.empty();
         for (String sign : signs) {
             Reading<Currency> each = Currencies.read(sign, code.or(() -> known), " " + number);
@@ -130,15 +124,13 @@ final class Sums {
     }
 
     private Reading<Amount> number(Numeral numeral, Optional<Currency> currency) {
-        boolean dots = currency.or(() -> known).filter(Currencies::hasDotsForThousands).isPresent();
+        boolean dots =
+                currency.or(() -> known).filter(Currencies::hasDotsForThousands).isPresent();
         Optional<BigDecimal> number = numeral.clear();
         if (!numeral.mark().isEmpty() && numeral.zeros() == 0) {
             if (kind == Kind.PRICE) {
                 boolean isUnclear = dots || (numeral.mark().equals(",") && currency.isEmpty());
-                number =
-                        isUnclear
-                                ? Optional.empty()
-                                : number.or(() -> Optional.of(numeral.decimal()));
+                number = isUnclear ? Optional.empty() : number.or(() -> Optional.of(numeral.decimal()));
             } else if (dots) {
                 number = Optional.of(numeral.grouped());
             }
@@ -149,16 +141,10 @@ final class Sums {
                     : Reading.of(new Amount(number.get(), currency));
         }
         Choice large = choice(numeral.grouped(), currency);
-        Choice small =
-                kind == Kind.LARGE
-                        ? cents(numeral.decimal(), currency)
-                        : choice(numeral.decimal(), currency);
+        Choice small = kind == Kind.LARGE ? cents(numeral.decimal(), currency) : choice(numeral.decimal(), currency);
         return kind == Kind.SALARY && numeral.decimal().compareTo(THOUSAND) < 0
                 ? Reading.ask("Does " + text + " mean " + large.label() + "?", large)
-                : Reading.ask(
-                        "Does %s mean %s or %s?".formatted(text, large.label(), small.label()),
-                        large,
-                        small);
+                : Reading.ask("Does %s mean %s or %s?".formatted(text, large.label(), small.label()), large, small);
     }
 
     private Reading<Amount> plausible(Amount amount) {
@@ -167,9 +153,7 @@ final class Sums {
         Choice thousands = choice(number.multiply(THOUSAND), amount.currency());
         if (isSmall && kind == Kind.LARGE && !text.matches(".*[.,][0-9]{2}(?![0-9]).*")) {
             return Reading.ask(
-                    "Does " + text + " mean " + thousands.label() + "?",
-                    thousands,
-                    cents(number, amount.currency()));
+                    "Does " + text + " mean " + thousands.label() + "?", thousands, cents(number, amount.currency()));
         }
         if (!isSmall || kind != Kind.SALARY) {
             return Reading.of(amount);
@@ -183,15 +167,13 @@ final class Sums {
     private Choice choice(BigDecimal number, Optional<Currency> currency) {
         String code = currency.map(each -> each + " ").orElse("");
         String written = Numeral.written(number);
-        return new Choice(
-                code + written, code + (kind == Kind.PRICE ? written.replace(",", "") : written));
+        return new Choice(code + written, code + (kind == Kind.PRICE ? written.replace(",", "") : written));
     }
 
     /// Whoever writes the cents means the small amount.
     private static Choice cents(BigDecimal number, Optional<Currency> currency) {
-        return Choice.of(
-                currency.map(each -> each + " ").orElse("")
-                        + number.setScale(2, RoundingMode.HALF_UP).toPlainString());
+        return Choice.of(currency.map(each -> each + " ").orElse("")
+                + number.setScale(2, RoundingMode.HALF_UP).toPlainString());
     }
 
     private Reading<Amount> notANumber() {

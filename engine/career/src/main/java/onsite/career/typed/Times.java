@@ -15,19 +15,13 @@ final class Times {
     private static final String NUMBER = "([0-9]{1,5}(?:[.,][0-9]{1,2})?|[.,][0-9]{1,2})";
     private static final String MINUTES = " ?(?:m|mins?|minutes?)\\.?";
     private static final Pattern TIME =
-            Pattern.compile(
-                    "(?:at )?([0-9]{1,2})(?:[:.h ]?([0-9]{2})(?::[0-9]{2}(?:\\.[0-9]+)?)?)?"
-                            + " ?(?:([ap])\\.? ?(?:m\\.?)?|(h|uhr)|o'clock)?");
+            Pattern.compile("(?:at )?([0-9]{1,2})(?:[:.h ]?([0-9]{2})(?::[0-9]{2}(?:\\.[0-9]+)?)?)?"
+                    + " ?(?:([ap])\\.? ?(?:m\\.?)?|(h|uhr)|o'clock)?");
     private static final Pattern HOURS =
-            Pattern.compile(
-                    NUMBER
-                            + " ?(?:h|hrs?|hours?)\\.?(?:,? ?(?:and )?([0-5]?[0-9])(?:"
-                            + MINUTES
-                            + ")?)?");
+            Pattern.compile(NUMBER + " ?(?:h|hrs?|hours?)\\.?(?:,? ?(?:and )?([0-5]?[0-9])(?:" + MINUTES + ")?)?");
     private static final Pattern CLOCK = Pattern.compile("([0-9]{1,3}):([0-5][0-9])(?: ?h)?");
     private static final Pattern PLAIN = Pattern.compile(NUMBER + "(" + MINUTES + ")?");
-    private static final Pattern MONTHS =
-            Pattern.compile(NUMBER + "[ -]?(?:(y|yrs?|years?)|m|mos?|months?)?");
+    private static final Pattern MONTHS = Pattern.compile(NUMBER + "[ -]?(?:(y|yrs?|years?)|m|mos?|months?)?");
 
     private Times() {}
 
@@ -38,21 +32,16 @@ final class Times {
         }
         Matcher time = TIME.matcher(lower);
         if (!time.matches()) {
-            return Reading.refuse(
-                    Typed.quoted(text)
-                            + (lower.matches(".*[0-9].* ([a-z]{1,3}t|utc|gmt)([-+][0-9:]+)?")
-                                    ? " has a time zone. Enter the time on your own clock."
-                                    : " isn't a time. Enter one such as 2pm or 14:30."));
+            return Reading.refuse(Typed.quoted(text)
+                    + (lower.matches(".*[0-9].* ([a-z]{1,3}t|utc|gmt)([-+][0-9:]+)?")
+                            ? " has a time zone. Enter the time on your own clock."
+                            : " isn't a time. Enter one such as 2pm or 14:30."));
         }
         int hour = Integer.parseInt(time.group(1));
         int minute = time.group(2) == null ? 0 : Integer.parseInt(time.group(2));
         String half = time.group(3);
-        if (hour > 23
-                || minute > 59
-                || (hour > 12 && "a".equals(half))
-                || (hour == 0 && "p".equals(half))) {
-            return Reading.refuse(
-                    Typed.quoted(text) + " isn't on the clock. Enter a time such as 2pm or 14:30.");
+        if (hour > 23 || minute > 59 || (hour > 12 && "a".equals(half)) || (hour == 0 && "p".equals(half))) {
+            return Reading.refuse(Typed.quoted(text) + " isn't on the clock. Enter a time such as 2pm or 14:30.");
         }
         if (half != null) {
             return Reading.of(LocalTime.of(hour % 12 + (half.equals("p") ? 12 : 0), minute));
@@ -79,9 +68,7 @@ final class Times {
         }
         Matcher plain = PLAIN.matcher(lower);
         if (!plain.matches()) {
-            return Reading.refuse(
-                    Typed.quoted(text)
-                            + " isn't a length of time. Enter one such as 45 min or 1h 30.");
+            return Reading.refuse(Typed.quoted(text) + " isn't a length of time. Enter one such as 45 min or 1h 30.");
         }
         BigDecimal number = number(plain.group(1));
         if (plain.group(2) == null && unit == ChronoUnit.HOURS) {
@@ -92,24 +79,19 @@ final class Times {
         }
         return plain.group(2) == null
                 ? Reading.ask(
-                        "Does " + text + " mean hours?",
-                        Choice.of(hours(number).toMinutes() + " minutes"))
-                : Reading.refuse(
-                        Typed.quoted(text) + " isn't a whole number of minutes. Round it.");
+                        "Does " + text + " mean hours?", Choice.of(hours(number).toMinutes() + " minutes"))
+                : Reading.refuse(Typed.quoted(text) + " isn't a whole number of minutes. Round it.");
     }
 
     static Reading<Integer> months(String text) {
         Matcher months = MONTHS.matcher(text.toLowerCase(Locale.ROOT));
         if (months.matches()) {
-            BigDecimal count =
-                    number(months.group(1))
-                            .multiply(BigDecimal.valueOf(months.group(2) == null ? 1 : 12));
+            BigDecimal count = number(months.group(1)).multiply(BigDecimal.valueOf(months.group(2) == null ? 1 : 12));
             if (Counts.isWhole(count)) {
                 return Reading.of(count.intValue());
             }
         }
-        return Reading.refuse(
-                Typed.quoted(text) + " isn't a whole number of months. Enter one such as 12.");
+        return Reading.refuse(Typed.quoted(text) + " isn't a whole number of months. Enter one such as 12.");
     }
 
     private static BigDecimal number(String digits) {
@@ -117,9 +99,8 @@ final class Times {
     }
 
     private static Duration hours(BigDecimal hours) {
-        return Duration.ofMinutes(
-                hours.multiply(BigDecimal.valueOf(60))
-                        .setScale(0, RoundingMode.HALF_UP)
-                        .longValue());
+        return Duration.ofMinutes(hours.multiply(BigDecimal.valueOf(60))
+                .setScale(0, RoundingMode.HALF_UP)
+                .longValue());
     }
 }

@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
 /// settles what `$` and `85.000` mean. The result has a currency only if the text itself names one.
 public final class Typed {
     private static final Pattern RANGE =
-            Pattern.compile(
-                    "(.*?[0-9].*?) ?(?:[-–—]| to ) ?([^0-9]*[0-9][0-9.,' ]*([kKmM]\\b)?.*)");
+            Pattern.compile("(.*?[0-9].*?) ?(?:[-–—]| to ) ?([^0-9]*[0-9][0-9.,' ]*([kKmM]\\b)?.*)");
 
     private Typed() {}
 
@@ -35,22 +34,18 @@ public final class Typed {
     /// `15`, `15%`, or an amount per year such as `$20,000` or `20k`.
     public static Reading<Bonus> bonus(String text, Optional<Currency> known) {
         Reading<Amount> amount = yearly(text, known);
-        boolean isAmount =
-                amount.found()
-                        .map(each ->
-                                each.currency().isPresent() || each.number().longValue() >= 1000)
-                        .orElse(amount instanceof Reading.Question);
+        boolean isAmount = amount.found()
+                .map(each -> each.currency().isPresent() || each.number().longValue() >= 1000)
+                .orElse(amount instanceof Reading.Question);
         return isAmount
                 ? amount.map(Bonus.Fixed::new)
                 : percent(text)
-                        .then(percent ->
-                                percent.compareTo(BigDecimal.valueOf(200)) <= 0
-                                        ? Reading.of(new Bonus.Percent(percent))
-                                        : Reading.refuse(
-                                                quoted(tidy(text))
-                                                        + " is over 200% of the base. Enter a"
-                                                        + " percentage such as 15, or an amount"
-                                                        + " such as 20K."));
+                        .then(percent -> percent.compareTo(BigDecimal.valueOf(200)) <= 0
+                                ? Reading.of(new Bonus.Percent(percent))
+                                : Reading.refuse(quoted(tidy(text))
+                                        + " is over 200% of the base. Enter a"
+                                        + " percentage such as 15, or an amount"
+                                        + " such as 20K."));
     }
 
     /// The two ends of `195K-210K` or `$195 to 210k`, each for another method to read. Any other
@@ -62,10 +57,7 @@ public final class Typed {
         }
         String unit = range.group(3) == null ? "" : range.group(3);
         return List.of(
-                range.group(1)
-                        + (range.group(1).matches("[^0-9]*[0-9]{1,3}([.,][0-9]{1,2})?")
-                                ? unit
-                                : ""),
+                range.group(1) + (range.group(1).matches("[^0-9]*[0-9]{1,3}([.,][0-9]{1,2})?") ? unit : ""),
                 range.group(2));
     }
 
@@ -103,12 +95,10 @@ public final class Typed {
     /// A whole number within bounds, which are both included.
     public static Reading<Integer> count(String text, int min, int max) {
         return count(text)
-                .then(count ->
-                        count >= min && count <= max
-                                ? Reading.of(count.intValue())
-                                : Reading.refuse(
-                                        "%s is out of range. Enter a number from %s to %s."
-                                                .formatted(tidy(text), min, max)));
+                .then(count -> count >= min && count <= max
+                        ? Reading.of(count.intValue())
+                        : Reading.refuse(
+                                "%s is out of range. Enter a number from %s to %s.".formatted(tidy(text), min, max)));
     }
 
     /// 15 for `15` or `15 %`. Asks about `0.15`.
@@ -152,11 +142,10 @@ public final class Typed {
     /// Text pasted from a letter or a spreadsheet has invisible characters and many kinds of
     /// spaces.
     private static String tidy(String text) {
-        String tidy =
-                text.replaceAll("\\p{Cf}", "")
-                        .replaceAll("[\\s\\p{Z}]+", " ")
-                        .replaceFirst("[ ,;]+$", "")
-                        .strip();
+        String tidy = text.replaceAll("\\p{Cf}", "")
+                .replaceAll("[\\s\\p{Z}]+", " ")
+                .replaceFirst("[ ,;]+$", "")
+                .strip();
         return tidy.length() > 80 ? tidy.substring(0, 80) + "…" : tidy;
     }
 

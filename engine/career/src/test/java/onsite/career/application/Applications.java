@@ -28,13 +28,8 @@ final class Applications {
 
     private void add(Application after, Optional<Letter> sent, LocalDate on) {
         now = after;
-        changes.add(
-                new Change(
-                        after,
-                        sent,
-                        on.atStartOfDay().toInstant(ZoneOffset.UTC),
-                        on,
-                        EventNumbers.byPosition(after)));
+        changes.add(new Change(
+                after, sent, on.atStartOfDay().toInstant(ZoneOffset.UTC), on, EventNumbers.byPosition(after)));
     }
 
     Applications at(Stage stage, int daysAgo) {
@@ -69,19 +64,18 @@ final class Applications {
     }
 
     Applications knowing(String role, String contact, String topic) {
-        var known =
-                new Application(
-                        now.company(),
-                        role,
-                        now.stage(),
-                        now.outcome(),
-                        contact,
-                        "",
-                        topic,
-                        "",
-                        now.next(),
-                        now.later(),
-                        now.link());
+        var known = new Application(
+                now.company(),
+                role,
+                now.stage(),
+                now.outcome(),
+                contact,
+                "",
+                topic,
+                "",
+                now.next(),
+                now.later(),
+                now.link());
         add(known, Optional.empty(), changes.getLast().on());
         return this;
     }

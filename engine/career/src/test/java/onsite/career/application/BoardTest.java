@@ -23,19 +23,19 @@ class BoardTest {
     void candidatesCheckInAfterAWeekAndOnceMoreAfterTwoWeeks() {
         assertThat(next(to("Stripe", 6))).isEqualTo("Check in with Stripe, 2027-02-03");
         assertThat(next(to("Stripe", 8))).isEqualTo("Check in with Stripe, 2027-02-01, due");
-        assertThat(board(to("Stripe", 8)).due().getFirst().why())
-                .isEqualTo("You applied on January 25.");
-        assertThat(next(to("Stripe", 8).sent(Letter.STATUS, 0)))
-                .isEqualTo("Check in with Stripe, 2027-02-16");
+        assertThat(board(to("Stripe", 8)).due().getFirst().why()).isEqualTo("You applied on January 25.");
+        assertThat(next(to("Stripe", 8).sent(Letter.STATUS, 0))).isEqualTo("Check in with Stripe, 2027-02-16");
         assertThat(next(to("Stripe", 22).sent(Letter.STATUS, 15).sent(Letter.STATUS, 1)))
                 .isEqualTo("nothing");
     }
 
     @Test
     void applyingIsNotNewsFromTheCompany() {
-        assertThat(board(to("Stripe", 8)).followUps().getFirst().why())
-                .isEqualTo("You applied on January 25.");
-        assertThat(board(to("Stripe", 20).at(Stage.SCREEN, 8)).followUps().getFirst().why())
+        assertThat(board(to("Stripe", 8)).followUps().getFirst().why()).isEqualTo("You applied on January 25.");
+        assertThat(board(to("Stripe", 20).at(Stage.SCREEN, 8))
+                        .followUps()
+                        .getFirst()
+                        .why())
                 .isEqualTo("You last heard from them on January 25.");
     }
 
@@ -44,39 +44,34 @@ class BoardTest {
         assertThat(next(to("Stripe", 31))).isEqualTo("nothing");
         assertThat(to("Stripe", 30).tracked().isSilent(TODAY)).isFalse();
         assertThat(to("Stripe", 31).tracked().isSilent(TODAY)).isTrue();
-        assertThat(to("Stripe", 40).next(Kind.DECISION, 1, 3).tracked().isSilent(TODAY)).isFalse();
+        assertThat(to("Stripe", 40).next(Kind.DECISION, 1, 3).tracked().isSilent(TODAY))
+                .isFalse();
     }
 
     @Test
     void anInterviewIsFollowedByAThankYouAndThenByACheckIn() {
         Applications screen = to("Coinbase", 20).at(Stage.SCREEN, 9);
 
-        assertThat(next(screen.next(Kind.INTERVIEW, 0, 8)))
-                .isEqualTo("Coinbase phone screen, 2027-02-02");
+        assertThat(next(screen.next(Kind.INTERVIEW, 0, 8))).isEqualTo("Coinbase phone screen, 2027-02-02");
         assertThat(next(screen.next(Kind.INTERVIEW, -1, 8)))
                 .isEqualTo("Send Coinbase a thank-you note, 2027-02-02, due");
-        assertThat(next(screen.sent(Letter.THANKS, 0)))
-                .isEqualTo("Check in with Coinbase, 2027-02-08");
+        assertThat(next(screen.sent(Letter.THANKS, 0))).isEqualTo("Check in with Coinbase, 2027-02-08");
     }
 
     @Test
     void aThankYouKeepsTheDateOfTheDecision() {
         Applications onsite =
-                to("Google", 20)
-                        .at(Stage.ONSITE, 9)
-                        .next(Kind.DECISION, 2, 1)
-                        .sent(Letter.THANKS, 0);
+                to("Google", 20).at(Stage.ONSITE, 9).next(Kind.DECISION, 2, 1).sent(Letter.THANKS, 0);
 
         assertThat(next(onsite)).isEqualTo("Google decides, 2027-02-04");
     }
 
     @Test
     void anInterviewThatWasMovedDidNotTakePlace() {
-        Applications moved =
-                to("Coinbase", 20)
-                        .at(Stage.SCREEN, 9)
-                        .next(Kind.INTERVIEW, -3, 8)
-                        .next(Kind.INTERVIEW, 4, 5);
+        Applications moved = to("Coinbase", 20)
+                .at(Stage.SCREEN, 9)
+                .next(Kind.INTERVIEW, -3, 8)
+                .next(Kind.INTERVIEW, 4, 5);
 
         assertThat(moved.tracked().lastInterview(TODAY)).isEmpty();
         assertThat(moved.tracked().lastInterview(TODAY.plusDays(5))).contains(TODAY.plusDays(4));
@@ -93,8 +88,7 @@ class BoardTest {
         FollowUp first = board(google, amazon()).followUps().getFirst();
 
         assertThat(first.title()).isEqualTo("Ask Amazon for more time");
-        assertThat(first.why())
-                .isEqualTo("They want an answer tomorrow. Google decides on Thursday.");
+        assertThat(first.why()).isEqualTo("They want an answer tomorrow. Google decides on Thursday.");
         assertThat(next(google, amazon().sent(Letter.MORE_TIME, 0)))
                 .isEqualTo("Give Amazon your answer, 2027-02-03, due");
         assertThat(next(amazon())).isEqualTo("Give Amazon your answer, 2027-02-03, due");
@@ -103,11 +97,12 @@ class BoardTest {
     @Test
     void aNewDeadlineIsAWeekLaterAfterTheNewsAndOnAWorkday() {
         LocalDate wednesday = LocalDate.of(2027, 2, 3);
-        Tracked soon = to("Google", 9).at(Stage.ONSITE, 9).next(Kind.DECISION, 2, 1).tracked();
-        Tracked later = to("Google", 9).at(Stage.ONSITE, 9).next(Kind.INTERVIEW, 4, 1).tracked();
+        Tracked soon =
+                to("Google", 9).at(Stage.ONSITE, 9).next(Kind.DECISION, 2, 1).tracked();
+        Tracked later =
+                to("Google", 9).at(Stage.ONSITE, 9).next(Kind.INTERVIEW, 4, 1).tracked();
 
-        assertThat(Board.laterDeadline(wednesday, Optional.of(soon)))
-                .isEqualTo(LocalDate.of(2027, 2, 10));
+        assertThat(Board.laterDeadline(wednesday, Optional.of(soon))).isEqualTo(LocalDate.of(2027, 2, 10));
         assertThat(Board.laterDeadline(wednesday, Optional.of(later)))
                 .isEqualTo(LocalDate.of(2027, 2, 15)); // a week after Saturday is a Saturday
     }
@@ -116,7 +111,8 @@ class BoardTest {
     void whoSignedTellsTheOthers() {
         Applications signed = to("Fernhill", 30).at(Stage.SIGNED, 0);
 
-        assertThat(board(signed, amazon(), to("Uber", 9).at(Stage.SCREEN, 8), to("Meta", 9)).due())
+        assertThat(board(signed, amazon(), to("Uber", 9).at(Stage.SCREEN, 8), to("Meta", 9))
+                        .due())
                 .extracting(FollowUp::title)
                 .containsExactly("Decline Amazon's offer", "Withdraw from Uber");
         assertThat(board(signed, to("Uber", 9).at(Stage.SCREEN, 8)).due())
@@ -130,56 +126,50 @@ class BoardTest {
         Applications rejected = to("Datadog", 20).at(Stage.ONSITE, 9).ended(Outcome.REJECTED, 0);
 
         assertThat(next(rejected)).isEqualTo("Ask Datadog for feedback, 2027-02-02, due");
-        assertThat(next(rejected.sent(Letter.FEEDBACK, 0)))
-                .isEqualTo("Apply to Datadog again, 2027-08-02");
+        assertThat(next(rejected.sent(Letter.FEEDBACK, 0))).isEqualTo("Apply to Datadog again, 2027-08-02");
         assertThat(next(to("Meta", 9).ended(Outcome.REJECTED, 0))).isEqualTo("nothing");
     }
 
     @Test
     void anAcceptedOfferHasToBeSigned() {
-        assertThat(next(to("Amazon", 30).at(Stage.OFFER, 2)))
-                .isEqualTo("Add Amazon's deadline, 2027-01-31, due");
-        assertThat(next(amazon().sent(Letter.ACCEPT, 1)))
-                .isEqualTo("Sign with Amazon, 2027-02-02, due");
+        assertThat(next(to("Amazon", 30).at(Stage.OFFER, 2))).isEqualTo("Add Amazon's deadline, 2027-01-31, due");
+        assertThat(next(amazon().sent(Letter.ACCEPT, 1))).isEqualTo("Sign with Amazon, 2027-02-02, due");
     }
 
     @Test
     void anInterviewTomorrowComesBeforeOverdueEmails() {
         Applications meta = to("Meta", 20).at(Stage.SCREEN, 9).also(Kind.INTERVIEW, 1);
 
-        assertThat(board(to("Stripe", 9), to("Uber", 20).at(Stage.ONSITE, 9), meta).followUps())
+        assertThat(board(to("Stripe", 9), to("Uber", 20).at(Stage.ONSITE, 9), meta)
+                        .followUps())
                 .extracting(FollowUp::title)
                 .containsExactly("Meta phone screen", "Check in with Uber", "Check in with Stripe");
     }
 
     @Test
     void everyInterviewCountsAndOneNoteThanksForThoseThatAreOver() {
-        Applications meta =
-                to("Meta", 20)
-                        .at(Stage.ONSITE, 12)
-                        .also(Kind.INTERVIEW, 5)
-                        .also(Kind.INTERVIEW, -9)
-                        .also(Kind.INTERVIEW, -2)
-                        .also(Kind.INTERVIEW, -1)
-                        .also(Kind.INTERVIEW, 0);
+        Applications meta = to("Meta", 20)
+                .at(Stage.ONSITE, 12)
+                .also(Kind.INTERVIEW, 5)
+                .also(Kind.INTERVIEW, -9)
+                .also(Kind.INTERVIEW, -2)
+                .also(Kind.INTERVIEW, -1)
+                .also(Kind.INTERVIEW, 0);
 
         assertThat(board(meta).followUps())
                 .extracting(each -> each.brief() + " " + each.on().getDayOfMonth())
                 .containsExactly("Interview 2", "Send a thank-you note 2", "Interview 7");
-        assertThat(board(meta.sent(Letter.THANKS, 0)).followUps())
-                .hasSize(2)
-                .allMatch(FollowUp::isFixed);
+        assertThat(board(meta.sent(Letter.THANKS, 0)).followUps()).hasSize(2).allMatch(FollowUp::isFixed);
     }
 
     @Test
     void anInterviewAheadSurvivesAMoveToItsStage() {
-        Application now =
-                to("Meta", 20)
-                        .at(Stage.SCREEN, 9)
-                        .also(Kind.INTERVIEW, -1)
-                        .also(Kind.INTERVIEW, 6)
-                        .tracked()
-                        .now();
+        Application now = to("Meta", 20)
+                .at(Stage.SCREEN, 9)
+                .also(Kind.INTERVIEW, -1)
+                .also(Kind.INTERVIEW, 6)
+                .tracked()
+                .now();
 
         assertThat(now.movedTo(Stage.ONSITE, Applications.TODAY).dates())
                 .containsExactly(now.dates().getLast());
@@ -188,13 +178,12 @@ class BoardTest {
     @Test
     void theEarliestNewsWithinThreeWeeksOfADeadlineCountsOnAnyDay() {
         Applications offer = to("Acme", 30).at(Stage.OFFER, 1).next(Kind.ANSWER, 3, 1);
-        Board board =
-                board(
-                        offer,
-                        to("Too late", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 24, 1),
-                        to("Second", 30).at(Stage.ONSITE, 1).next(Kind.DECISION, 23, 1),
-                        to("First", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 3, 1),
-                        to("In time", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 2, 1));
+        Board board = board(
+                offer,
+                to("Too late", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 24, 1),
+                to("Second", 30).at(Stage.ONSITE, 1).next(Kind.DECISION, 23, 1),
+                to("First", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 3, 1),
+                to("In time", 30).at(Stage.ONSITE, 1).next(Kind.INTERVIEW, 2, 1));
         LocalDate deadline = TODAY.plusDays(3);
         Tracked acme = offer.tracked();
 

@@ -16,13 +16,10 @@ class LettersTest {
 
     private static String write(Letter letter, Applications about, Applications... others) {
         Tracked tracked = about.tracked();
-        Board all =
-                new Board(
-                        Stream.concat(
-                                        Stream.of(tracked),
-                                        Stream.of(others).map(Applications::tracked))
-                                .toList(),
-                        Applications.TODAY);
+        Board all = new Board(
+                Stream.concat(Stream.of(tracked), Stream.of(others).map(Applications::tracked))
+                        .toList(),
+                Applications.TODAY);
         return new Letters(all, "Ada").write(letter, tracked).text();
     }
 
@@ -34,17 +31,12 @@ class LettersTest {
     }
 
     private static Applications amazon() {
-        return to("Amazon", 30)
-                .knowing("SDE II", "Sam", "")
-                .at(Stage.OFFER, 2)
-                .next(Kind.ANSWER, 1, 2);
+        return to("Amazon", 30).knowing("SDE II", "Sam", "").at(Stage.OFFER, 2).next(Kind.ANSWER, 1, 2);
     }
 
     @Test
     void aThankYouMentionsTheDayAndTheConversation() {
-        assertThat(write(Letter.THANKS, google()))
-                .isEqualTo(
-                        """
+        assertThat(write(Letter.THANKS, google())).isEqualTo("""
                         Hi Maya,
 
                         Thank you for taking the time to talk with me yesterday. I enjoyed our conversation about your move to event sourcing, and I'm even more excited about the Backend Engineer role now.
@@ -81,8 +73,7 @@ class LettersTest {
                 .contains("I applied to Stripe on January 25, and I'm still very interested.");
         assertThat(write(Letter.STATUS, to("Stripe", 8).at(Stage.SCREEN, 7)))
                 .contains("I'm looking forward to the phone screen.");
-        assertThat(write(Letter.STATUS, google()))
-                .contains("Thank you again for the onsite yesterday.");
+        assertThat(write(Letter.STATUS, google())).contains("Thank you again for the onsite yesterday.");
     }
 
     @Test
@@ -134,10 +125,9 @@ class LettersTest {
     void theGreetingHasTheFirstName() {
         for (String contact : List.of("Dr. Maya Chen", "Chen, Maya")) {
             Applications stripe = Applications.to("Stripe", 8).knowing("", contact, "");
-            assertThat(
-                            new Letters(Applications.board(stripe), "")
-                                    .write(Letter.STATUS, stripe.tracked())
-                                    .text())
+            assertThat(new Letters(Applications.board(stripe), "")
+                            .write(Letter.STATUS, stripe.tracked())
+                            .text())
                     .startsWith("Hi Maya,\n");
         }
     }

@@ -32,15 +32,14 @@ class OddsTest {
 
     @Test
     void onlyDecidedApplicationsCount() {
-        Board board =
-                board(
-                        to("Waiting", 5),
-                        to("Silent", 31),
-                        to("Rejected", 9).ended(Outcome.REJECTED, 1),
-                        to("Withdrawn", 9).ended(Outcome.WITHDRAWN, 1),
-                        to("Screen", 9).at(Stage.SCREEN, 1),
-                        to("Offer", 9).at(Stage.OFFER, 1),
-                        to("Declined", 9).at(Stage.OFFER, 1).ended(Outcome.DECLINED, 1));
+        Board board = board(
+                to("Waiting", 5),
+                to("Silent", 31),
+                to("Rejected", 9).ended(Outcome.REJECTED, 1),
+                to("Withdrawn", 9).ended(Outcome.WITHDRAWN, 1),
+                to("Screen", 9).at(Stage.SCREEN, 1),
+                to("Offer", 9).at(Stage.OFFER, 1),
+                to("Declined", 9).at(Stage.OFFER, 1).ended(Outcome.DECLINED, 1));
 
         assertThat(Odds.of(board.all(), TODAY))
                 .containsExactly(

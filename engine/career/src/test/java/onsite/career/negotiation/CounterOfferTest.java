@@ -14,22 +14,18 @@ class CounterOfferTest {
 
     private static Terms terms(long base, long stock, long signOn) {
         return new Terms(
-                Money.of(1_000 * base),
-                BigDecimal.valueOf(20),
-                Money.of(1_000 * stock),
-                Money.of(1_000 * signOn));
+                Money.of(1_000 * base), BigDecimal.valueOf(20), Money.of(1_000 * stock), Money.of(1_000 * signOn));
     }
 
     private static CounterOffer letter(Terms wanted, double firstYearPercent) {
-        var setup =
-                new Setup(
-                        "Google",
-                        Recruiter.PATIENT,
-                        Currency.getInstance("USD"),
-                        OFFERED,
-                        Optional.empty(),
-                        Optional.empty(),
-                        0);
+        var setup = new Setup(
+                "Google",
+                Recruiter.PATIENT,
+                Currency.getInstance("USD"),
+                OFFERED,
+                Optional.empty(),
+                Optional.empty(),
+                0);
         return new CounterOffer(
                 setup,
                 wanted,
@@ -42,15 +38,13 @@ class CounterOfferTest {
     void theFirstYearCountsTheBonus() {
         // The guide's example leaves it out, and arrives at $315K.
         assertThat(letter(terms(200, 320, 75), 25).text())
-                .contains(
-                        "$395K in the first year: $200K base, $40K bonus, $80K stock, and $75K sign-on.");
+                .contains("$395K in the first year: $200K base, $40K bonus, $80K stock, and $75K sign-on.");
     }
 
     @Test
     void stockThatVestsLateCountsLess() {
         assertThat(letter(terms(200, 320, 75), 5).firstYear().total()).isEqualTo(Money.of(331_000));
-        assertThat(letter(terms(200, 320, 75), 12.5).firstYear().stock())
-                .isEqualTo(Money.of(40_000));
+        assertThat(letter(terms(200, 320, 75), 12.5).firstYear().stock()).isEqualTo(Money.of(40_000));
     }
 
     @Test

@@ -19,19 +19,19 @@ class NegotiationTest {
 
     /// Random moves with random amounts, whether they make sense or not.
     private static List<Move> moves(Random random, boolean hasRival) {
-        List<Kind> kinds =
-                Stream.of(Kind.values()).filter(kind -> hasRival || kind != Kind.RIVAL).toList();
-        return Stream.generate(
-                        () -> {
-                            Kind kind = kinds.get(random.nextInt(kinds.size()));
-                            int thousands = 1 + random.nextInt(kind == Kind.BLUFF ? 500 : 350);
-                            return kind.hasAmount()
-                                    ? new Move(
-                                            kind,
-                                            Money.of(1_000L * thousands),
-                                            Money.of(1_000L * (thousands + 20 * random.nextInt(2))))
-                                    : Move.of(kind);
-                        })
+        List<Kind> kinds = Stream.of(Kind.values())
+                .filter(kind -> hasRival || kind != Kind.RIVAL)
+                .toList();
+        return Stream.generate(() -> {
+                    Kind kind = kinds.get(random.nextInt(kinds.size()));
+                    int thousands = 1 + random.nextInt(kind == Kind.BLUFF ? 500 : 350);
+                    return kind.hasAmount()
+                            ? new Move(
+                                    kind,
+                                    Money.of(1_000L * thousands),
+                                    Money.of(1_000L * (thousands + 20 * random.nextInt(2))))
+                            : Move.of(kind);
+                })
                 .limit(random.nextInt(16))
                 .toList();
     }
@@ -52,119 +52,91 @@ class NegotiationTest {
         return IntStream.range(0, 3_000)
                 .mapToObj(seed -> {
                     boolean hasRival = random.nextBoolean();
-                    return Negotiation.replay(
-                            withCurrentPay(Outcomes.setup(seed, hasRival)),
-                            moves(random, hasRival));
+                    return Negotiation.replay(withCurrentPay(Outcomes.setup(seed, hasRival)), moves(random, hasRival));
                 })
                 .toList();
     }
 
     @Test
     void nobodyGetsMoreThanTheBudget() {
-        assertThat(GAMES)
-                .allSatisfy(game -> {
-                    Terms table = game.state().table();
-                    for (Part part : Part.values()) {
-                        assertThat(table.get(part)).isLessThanOrEqualTo(game.most().get(part));
-                    }
-                });
+        assertThat(GAMES).allSatisfy(game -> {
+            Terms table = game.state().table();
+            for (Part part : Part.values()) {
+                assertThat(table.get(part)).isLessThanOrEqualTo(game.most().get(part));
+            }
+        });
     }
 
     @Test
     void whatIsOnTheTableOnlyGrowsUntilTheOfferIsWithdrawn() {
-        assertThat(GAMES)
-                .allSatisfy(game -> {
-                    for (Step step : game.steps()) {
-                        if (step.after().end() != End.WITHDRAWN) {
-                            assertThat(step.gained().cents()).isNotNegative();
-                        }
-                    }
-                });
+        assertThat(GAMES).allSatisfy(game -> {
+            for (Step step : game.steps()) {
+                if (step.after().end() != End.WITHDRAWN) {
+                    assertThat(step.gained().cents()).isNotNegative();
+                }
+            }
+        });
     }
 
     @Test
     void noSuggestedNumberIsAbsurd() {
-        assertThat(GAMES)
-                .allSatisfy(game -> {
-                    for (Saying saying : game.sayings()) {
-                        Reply reply = game.say(saying.kind()).steps().getLast().reply();
-                        assertThat(reply)
-                                .isNotIn(Reply.ABSURD, Reply.ALREADY, Reply.OURS_IS_HIGHER);
-                    }
-                });
+        assertThat(GAMES).allSatisfy(game -> {
+            for (Saying saying : game.sayings()) {
+                Reply reply = game.say(saying.kind()).steps().getLast().reply();
+                assertThat(reply).isNotIn(Reply.ABSURD, Reply.ALREADY, Reply.OURS_IS_HIGHER);
+            }
+        });
     }
 
     @Test
     void theSameSeedAndMovesGiveTheSameConversation() {
-        assertThat(GAMES)
-                .allSatisfy(game -> {
-                    List<Move> moves = game.steps().stream().map(Step::move).toList();
-                    assertThat(Negotiation.replay(game.setup(), moves).lines())
-                            .isEqualTo(game.lines());
-                });
+        assertThat(GAMES).allSatisfy(game -> {
+            List<Move> moves = game.steps().stream().map(Step::move).toList();
+            assertThat(Negotiation.replay(game.setup(), moves).lines()).isEqualTo(game.lines());
+        });
     }
 
     @Test
     void gainsAndMissesAddUp() {
-        assertThat(GAMES)
-                .allSatisfy(game -> {
-                    Hindsight debrief = Hindsight.of(game);
-                    Money opening = game.setup().opening().total();
-                    Money reached = game.state().table().total();
+        assertThat(GAMES).allSatisfy(game -> {
+            Hindsight debrief = Hindsight.of(game);
+            Money opening = game.setup().opening().total();
+            Money reached = game.state().table().total();
 
-                    assertThat(
-                                    Money.sum(
-                                            debrief.rows().stream()
-                                                    .map(Hindsight.Row::gained)
-                                                    .toList()))
-                            .isEqualTo(debrief.gained())
-                            .isEqualTo(reached.minus(opening));
-                    assertThat(debrief.rows())
-                            .allSatisfy(row -> assertThat(row.missed().cents()).isNotNegative());
-                    if (!game.state().isOpen()) {
-                        assertThat(reached.plus(debrief.missed())).isEqualTo(game.most().total());
-                    }
-                });
+            assertThat(Money.sum(
+                            debrief.rows().stream().map(Hindsight.Row::gained).toList()))
+                    .isEqualTo(debrief.gained())
+                    .isEqualTo(reached.minus(opening));
+            assertThat(debrief.rows())
+                    .allSatisfy(row -> assertThat(row.missed().cents()).isNotNegative());
+            if (!game.state().isOpen()) {
+                assertThat(reached.plus(debrief.missed())).isEqualTo(game.most().total());
+            }
+        });
     }
 
     @Test
     void everythingCanBeReachedFromTheStart() {
-        assertThat(GAMES)
-                .allSatisfy(game -> {
-                    State first = State.first(game.setup());
-                    assertThat(game.best(first)).isEqualTo(game.most().total());
-                });
+        assertThat(GAMES).allSatisfy(game -> {
+            State first = State.first(game.setup());
+            assertThat(game.best(first)).isEqualTo(game.most().total());
+        });
     }
 
     @Test
     void everyRecruiterSaysEverythingSometimes() {
         // Chance alone rarely uses up all the days, or asks when nothing is left.
-        List<List<Kind>> busy =
-                List.of(
-                        List.of(Kind.STOCK, Kind.BASE, Kind.DATA, Kind.RIVAL, Kind.BLUFF),
-                        List.of(Kind.DATA, Kind.SIGN_ON, Kind.BASE, Kind.RIVAL, Kind.BLUFF));
-        List<Negotiation> planned =
-                IntStream.range(0, 400)
-                        .mapToObj(seed -> Negotiation.replay(Outcomes.setup(seed, true), List.of()))
-                        .flatMap(start ->
-                                Stream.concat(
-                                        busy.stream()
-                                                .map(kinds ->
-                                                        kinds.stream()
-                                                                .reduce(
-                                                                        start,
-                                                                        Negotiation::say,
-                                                                        (a, _) -> a)),
-                                        Stream.of(
-                                                Negotiation.replay(
-                                                        start.setup(), exact(start.most())),
-                                                Negotiation.replay(
-                                                        start.setup(),
-                                                        List.of(
-                                                                new Move(
-                                                                        Kind.BLUFF,
-                                                                        Money.of(300_000)))))))
-                        .toList();
+        List<List<Kind>> busy = List.of(
+                List.of(Kind.STOCK, Kind.BASE, Kind.DATA, Kind.RIVAL, Kind.BLUFF),
+                List.of(Kind.DATA, Kind.SIGN_ON, Kind.BASE, Kind.RIVAL, Kind.BLUFF));
+        List<Negotiation> planned = IntStream.range(0, 400)
+                .mapToObj(seed -> Negotiation.replay(Outcomes.setup(seed, true), List.of()))
+                .flatMap(start -> Stream.concat(
+                        busy.stream().map(kinds -> kinds.stream().reduce(start, Negotiation::say, (a, _) -> a)),
+                        Stream.of(
+                                Negotiation.replay(start.setup(), exact(start.most())),
+                                Negotiation.replay(start.setup(), List.of(new Move(Kind.BLUFF, Money.of(300_000)))))))
+                .toList();
         for (Recruiter recruiter : Recruiter.values()) {
             Set<Reply> heard = EnumSet.of(Reply.OPENING);
             Stream.concat(GAMES.stream(), planned.stream())
@@ -194,17 +166,18 @@ class NegotiationTest {
 
     @Test
     void noSentenceHasAGap() {
-        assertThat(GAMES.stream().flatMap(game -> game.lines().stream()).map(Line::text).distinct())
-                .allSatisfy(text ->
-                        assertThat(text)
-                                .doesNotContain("{", "  ", " .", " ?", "$0")
-                                .matches("(?s)\\S.*[.?!]"));
+        assertThat(GAMES.stream()
+                        .flatMap(game -> game.lines().stream())
+                        .map(Line::text)
+                        .distinct())
+                .allSatisfy(text -> assertThat(text)
+                        .doesNotContain("{", "  ", " .", " ?", "$0")
+                        .matches("(?s)\\S.*[.?!]"));
     }
 
     @Test
     void aMissingSignOnBonusIsAddedAndNotRaised() {
-        assertThat(PracticeOffer.STARTUP.setup(1).terms())
-                .isEqualTo("a $150K base and $120K in stock over four years");
+        assertThat(PracticeOffer.STARTUP.setup(1).terms()).isEqualTo("a $150K base and $120K in stock over four years");
         assertThat(Negotiation.replay(PracticeOffer.STARTUP.setup(1), List.of()).sayings())
                 .extracting(Saying::before)
                 .contains("Could you add a sign-on bonus of", "Could you raise the stock grant to");
@@ -214,8 +187,7 @@ class NegotiationTest {
     void aLowNumberIsGrantedAndCostsTheRest() {
         Setup setup = PracticeOffer.GOOGLE.setup(3);
         Negotiation practice =
-                Negotiation.replay(
-                        setup, List.of(Move.ask(Part.BASE, Money.of(181_000)), Move.of(Kind.SIGN)));
+                Negotiation.replay(setup, List.of(Move.ask(Part.BASE, Money.of(181_000)), Move.of(Kind.SIGN)));
 
         Hindsight debrief = Hindsight.of(practice);
 

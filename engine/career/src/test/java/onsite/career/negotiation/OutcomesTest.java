@@ -41,9 +41,7 @@ class OutcomesTest {
 
     @Test
     void onlyBluffingLosesOffersAndItGainsLessThanTheTruth() {
-        assertThat(ALL)
-                .allSatisfy(row ->
-                        assertThat(row.lost() > 0).isEqualTo(row.strategy() == Strategy.BLUFF));
+        assertThat(ALL).allSatisfy(row -> assertThat(row.lost() > 0).isEqualTo(row.strategy() == Strategy.BLUFF));
         assertThat(average(Strategy.BLUFF)).isLessThan(average(Strategy.DATA));
     }
 
@@ -59,20 +57,12 @@ class OutcomesTest {
     }
 
     private static String document() {
-        String rows =
-                ALL.stream()
-                        .map(row ->
-                                "| %s | %s | %d | %d |"
-                                        .formatted(
-                                                row.strategy().words(),
-                                                row.averageWords(),
-                                                row.nothing(),
-                                                row.lost()))
-                        .collect(Collectors.joining("\n"));
+        String rows = ALL.stream()
+                .map(row -> "| %s | %s | %d | %d |"
+                        .formatted(row.strategy().words(), row.averageWords(), row.nothing(), row.lost()))
+                .collect(Collectors.joining("\n"));
         String assumptions =
-                Outcomes.ASSUMPTIONS.stream()
-                        .map(each -> "- " + each)
-                        .collect(Collectors.joining("\n"));
+                Outcomes.ASSUMPTIONS.stream().map(each -> "- " + each).collect(Collectors.joining("\n"));
         return """
         # What works in a practice negotiation
 
@@ -95,7 +85,6 @@ class OutcomesTest {
 
         [Rules.java](../engine/career/src/main/java/onsite/career/negotiation/Rules.java) decides how recruiters react, and
         [Recruiter.java](../engine/career/src/main/java/onsite/career/negotiation/Recruiter.java) has their numbers.
-        """
-                .formatted(rows, assumptions);
+        """.formatted(rows, assumptions);
     }
 }

@@ -34,12 +34,7 @@ class AmountsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {
-                "187450 | $187,450",
-                "187500 | $187.5K",
-                "1234000 | $1,234,000",
-                "950.5 | $950.50"
-            })
+            value = {"187450 | $187,450", "187500 | $187.5K", "1234000 | $1,234,000", "950.5 | $950.50"})
     void quotedAmountsAreNeverRounded(java.math.BigDecimal amount, String words) {
         assertThat(Amounts.exact(Money.of(amount), Examples.DOLLARS)).isEqualTo(words);
     }

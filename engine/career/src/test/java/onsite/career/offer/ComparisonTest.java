@@ -27,10 +27,9 @@ class ComparisonTest {
             int currencies = 1 + random.nextInt(CURRENCIES.size());
             Rates rates = rates(random);
             BigDecimal price = BigDecimal.valueOf(50 + random.nextInt(100));
-            List<Offer> offers =
-                    IntStream.range(0, 2 + random.nextInt(4))
-                            .mapToObj(i -> offer(random, "Offer " + i, currencies))
-                            .toList();
+            List<Offer> offers = IntStream.range(0, 2 + random.nextInt(4))
+                    .mapToObj(i -> offer(random, "Offer " + i, currencies))
+                    .toList();
             List<Offer> more = new ArrayList<>(offers);
             more.add(random.nextInt(offers.size() + 1), offer(random, "New", CURRENCIES.size()));
 
@@ -49,7 +48,8 @@ class ComparisonTest {
         Offer euros = plain("B", 1, 100_000, List.of());
         List<Offer> both = List.of(dollars, euros);
 
-        assertThat(Comparison.of(both, 4, Examples.FLAT, Rates.NONE).isComparable()).isFalse();
+        assertThat(Comparison.of(both, 4, Examples.FLAT, Rates.NONE).isComparable())
+                .isFalse();
         Comparison strong = Comparison.of(both, 4, Examples.FLAT, euro("1.25"));
         assertThat(strong.best().offer()).isEqualTo(euros);
         assertThat(strong.gap(strong.next().orElseThrow()).base()).isEqualTo(Money.of(5_000));
@@ -60,8 +60,7 @@ class ComparisonTest {
 
     private static Rates euro(String price) {
         return new Rates(
-                Examples.DOLLARS,
-                Map.of(CURRENCIES.get(1), new Rates.Rate(new BigDecimal(price), LocalDate.EPOCH)));
+                Examples.DOLLARS, Map.of(CURRENCIES.get(1), new Rates.Rate(new BigDecimal(price), LocalDate.EPOCH)));
     }
 
     /// Some are missing.
@@ -70,10 +69,7 @@ class ComparisonTest {
         Map<Currency, Rates.Rate> rates = new HashMap<>();
         for (Currency each : CURRENCIES) {
             if (!each.equals(base) && random.nextInt(4) > 0) {
-                rates.put(
-                        each,
-                        new Rates.Rate(
-                                BigDecimal.valueOf(1 + random.nextInt(200), 2), LocalDate.EPOCH));
+                rates.put(each, new Rates.Rate(BigDecimal.valueOf(1 + random.nextInt(200), 2), LocalDate.EPOCH));
             }
         }
         return new Rates(base, rates);
@@ -82,18 +78,13 @@ class ComparisonTest {
     /// Round numbers, so that some offers tie.
     private static Offer offer(Random random, String name, int currencies) {
         int years = List.of(1, 2, 4, 5, 10).get(random.nextInt(5));
-        var grant =
-                new Grant(
-                        new Stock.Value(Money.of(100_000L * random.nextInt(6))),
-                        Collections.nCopies(years, BigDecimal.valueOf(100 / years)),
-                        12 * random.nextInt(2),
-                        Examples.frequency(random),
-                        0);
-        return plain(
-                name,
-                random.nextInt(currencies),
-                100_000 + 25_000 * random.nextInt(6),
-                List.of(grant));
+        var grant = new Grant(
+                new Stock.Value(Money.of(100_000L * random.nextInt(6))),
+                Collections.nCopies(years, BigDecimal.valueOf(100 / years)),
+                12 * random.nextInt(2),
+                Examples.frequency(random),
+                0);
+        return plain(name, random.nextInt(currencies), 100_000 + 25_000 * random.nextInt(6), List.of(grant));
     }
 
     private static Offer plain(String name, int currency, long base, List<Grant> grants) {

@@ -14,18 +14,18 @@ import org.junit.jupiter.api.Test;
 class GapTest {
     @Test
     void stockOrBaseOrSignOnClosesTheGap() {
-        Offer google = changed(GOOGLE, GOOGLE.base(), Money.of(50_000), GOOGLE.grants().getFirst());
+        Offer google =
+                changed(GOOGLE, GOOGLE.base(), Money.of(50_000), GOOGLE.grants().getFirst());
 
         Gap gap = between(Pay.of(google, 4, FLAT), Pay.of(AMAZON, 4, FLAT), FLAT);
 
         assertThat(gap)
-                .isEqualTo(
-                        new Gap(
-                                Money.of(146_000),
-                                Money.of(-101_000),
-                                new Money(3_041_667),
-                                Optional.of(Money.of(146_000)),
-                                Money.of(146_000)));
+                .isEqualTo(new Gap(
+                        Money.of(146_000),
+                        Money.of(-101_000),
+                        new Money(3_041_667),
+                        Optional.of(Money.of(146_000)),
+                        Money.of(146_000)));
     }
 
     @Test
@@ -63,19 +63,20 @@ class GapTest {
 
             Raise raise = Raise.toward(gap, offer);
 
-            Offer asked =
-                    changed(
-                            offer,
-                            offer.base().plus(raise.base()),
-                            offer.signOn().getFirst().plus(raise.signOn()),
-                            offer.grants().getFirst().worth(offer.stock().plus(raise.stock())));
+            Offer asked = changed(
+                    offer,
+                    offer.base().plus(raise.base()),
+                    offer.signOn().getFirst().plus(raise.signOn()),
+                    offer.grants().getFirst().worth(offer.stock().plus(raise.stock())));
             long missing = wanted.minus(Pay.of(asked, 4, FLAT).total()).cents();
             assertThat(asked.base().cents() * 100)
                     .as("seed %s", seed)
                     .isLessThanOrEqualTo(offer.base().cents() * 115);
             assertThat(raise.isWithin(Raise.limit(offer.base(), offer.stock()))).isTrue();
             assertThat(raise.closes(gap)).as("seed %s", seed).isEqualTo(missing < 100);
-            assertThat(missing).as("seed %s", seed).isGreaterThan(-Money.of(6_000).cents());
+            assertThat(missing)
+                    .as("seed %s", seed)
+                    .isGreaterThan(-Money.of(6_000).cents());
         }
     }
 
@@ -83,12 +84,13 @@ class GapTest {
         Grant grant = less.grants().getFirst();
         Money stock = grant.stock().value().plus(gap.stock().orElseThrow());
         Money signOn = less.signOn().getFirst();
-        for (Offer better :
-                List.of(
-                        changed(less, less.base().plus(gap.base()), signOn, grant),
-                        changed(less, less.base(), signOn.plus(gap.signOn()), grant),
-                        changed(less, less.base(), signOn, grant.worth(stock)))) {
-            Money missing = Pay.of(more, 4, price).total().minus(Pay.of(better, 4, price).total());
+        for (Offer better : List.of(
+                changed(less, less.base().plus(gap.base()), signOn, grant),
+                changed(less, less.base(), signOn.plus(gap.signOn()), grant),
+                changed(less, less.base(), signOn, grant.worth(stock)))) {
+            Money missing = Pay.of(more, 4, price)
+                    .total()
+                    .minus(Pay.of(better, 4, price).total());
             assertThat(missing.cents()).as("seed %s: %s", seed, better).isBetween(-10L, 5L);
         }
     }

@@ -29,13 +29,7 @@ class PayTest {
 
     @Test
     void firstYearOfTheCounterOfferIsTheSumOfItsParts() {
-        Offer counter =
-                Examples.offer(
-                        "Google",
-                        200_000,
-                        20,
-                        List.of(Money.of(75_000)),
-                        Grant.even(Money.of(320_000)));
+        Offer counter = Examples.offer("Google", 200_000, 20, List.of(Money.of(75_000)), Grant.even(Money.of(320_000)));
 
         assertThat(Pay.of(counter, 4, FLAT).first().total()).isEqualTo(Money.of(395_000));
     }
@@ -50,13 +44,7 @@ class PayTest {
     @Test
     void refresherVestsAfterItsGrant() {
         Grant first = Grant.even(Money.of(280_000));
-        var refresher =
-                new Grant(
-                        new Stock.Value(Money.of(80_000)),
-                        first.schedule(),
-                        0,
-                        Frequency.QUARTERLY,
-                        12);
+        var refresher = new Grant(new Stock.Value(Money.of(80_000)), first.schedule(), 0, Frequency.QUARTERLY, 12);
         Offer offer = Examples.offer("Google", 180_000, 20, List.of(), first, refresher);
         Pay pay = Pay.of(offer, 4, FLAT);
 
@@ -66,13 +54,12 @@ class PayTest {
 
     @Test
     void whatVestsAfterTheComparedYearsIsNamed() {
-        var five =
-                new Grant(
-                        new Stock.Value(Money.of(100_000)),
-                        Examples.schedule("20", "20", "20", "20", "20"),
-                        0,
-                        Frequency.MONTHLY,
-                        0);
+        var five = new Grant(
+                new Stock.Value(Money.of(100_000)),
+                Examples.schedule("20", "20", "20", "20", "20"),
+                0,
+                Frequency.MONTHLY,
+                0);
 
         Offer other = Examples.offer("Acme", 180_000, 20, List.of(), five);
 

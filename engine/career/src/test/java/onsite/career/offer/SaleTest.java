@@ -31,8 +31,7 @@ class SaleTest {
     @Test
     void investorsTakeTheirPreferencesUntilConvertingPaysMore() {
         // $130M for 70M common shares
-        assertThat(Sale.of(STARTUP, Money.of(250_000_000)).yours())
-                .isEqualTo(new Money(18_571_429));
+        assertThat(Sale.of(STARTUP, Money.of(250_000_000)).yours()).isEqualTo(new Money(18_571_429));
     }
 
     @Test
@@ -48,8 +47,7 @@ class SaleTest {
         StockOptions capped = Examples.startup(true, Optional.of(BigDecimal.TWO));
 
         // $240M for investors, $460M for 70M common shares
-        assertThat(Sale.of(capped, Money.of(700_000_000)).investors())
-                .isEqualTo(Money.of(240_000_000));
+        assertThat(Sale.of(capped, Money.of(700_000_000)).investors()).isEqualTo(Money.of(240_000_000));
         assertThat(payout(capped, 1000)).isEqualTo(Money.of(500_000));
     }
 
@@ -63,22 +61,21 @@ class SaleTest {
 
     @Test
     void outlookCountsWhatNobodyEstimatedAsNothing() {
-        var options =
-                new StockOptions(
-                        STARTUP.shares(),
-                        STARTUP.strike(),
-                        STARTUP.preferredPrice(),
-                        STARTUP.fullyDilutedShares(),
-                        STARTUP.preferredShares(),
-                        STARTUP.preferences(),
-                        false,
-                        Optional.empty(),
-                        List.of(),
-                        List.of(
-                                new Exit(Money.of(500_000_000), BigDecimal.valueOf(20)),
-                                new Exit(Money.of(1_000_000_000), BigDecimal.valueOf(10))),
-                        4,
-                        12);
+        var options = new StockOptions(
+                STARTUP.shares(),
+                STARTUP.strike(),
+                STARTUP.preferredPrice(),
+                STARTUP.fullyDilutedShares(),
+                STARTUP.preferredShares(),
+                STARTUP.preferences(),
+                false,
+                Optional.empty(),
+                List.of(),
+                List.of(
+                        new Exit(Money.of(500_000_000), BigDecimal.valueOf(20)),
+                        new Exit(Money.of(1_000_000_000), BigDecimal.valueOf(10))),
+                4,
+                12);
 
         Outlook outlook = Outlook.of(options);
 
@@ -102,8 +99,7 @@ class SaleTest {
                     .as(which)
                     .allMatch(amount -> amount.cents() >= 0);
             // All common shares get the same.
-            long others =
-                    options.fullyDilutedShares() - options.preferredShares() - options.shares();
+            long others = options.fullyDilutedShares() - options.preferredShares() - options.shares();
             assertThat((double) sale.others().cents() / others * options.shares())
                     .as(which)
                     .isCloseTo((double) sale.yours().cents(), within(2.0));
@@ -141,24 +137,22 @@ class SaleTest {
         for (int seed = 0; seed < 500; seed++) {
             var random = new Random(seed);
             boolean participating = random.nextBoolean();
-            Optional<BigDecimal> cap =
-                    Optional.of(BigDecimal.TWO).filter(_ -> random.nextBoolean());
+            Optional<BigDecimal> cap = Optional.of(BigDecimal.TWO).filter(_ -> random.nextBoolean());
             Money price = Money.of(random.nextInt(2_000_000_000));
             StockOptions unknown = owning(0, participating, cap);
 
-            Money real =
-                    Sale.of(owning(1 + random.nextInt(99_000_000), participating, cap), price)
-                            .payout();
+            Money real = Sale.of(owning(1 + random.nextInt(99_000_000), participating, cap), price)
+                    .payout();
 
             Sale sale = Sale.of(unknown, price);
             assertThat(real.cents())
                     .as("seed %s", seed)
-                    .isBetween(sale.payout().cents() - 1, sale.payoutMax(unknown).cents() + 1);
+                    .isBetween(
+                            sale.payout().cents() - 1, sale.payoutMax(unknown).cents() + 1);
         }
     }
 
-    private static StockOptions owning(
-            long preferred, boolean participating, Optional<BigDecimal> cap) {
+    private static StockOptions owning(long preferred, boolean participating, Optional<BigDecimal> cap) {
         return new StockOptions(
                 100_000,
                 BigDecimal.TWO,
@@ -180,7 +174,6 @@ class SaleTest {
 
         assertThat(List.of(1, 2, 4, 5))
                 .map(years -> Sale.vested(Money.of(300_000), options, years))
-                .containsExactly(
-                        Money.ZERO, Money.of(150_000), Money.of(300_000), Money.of(300_000));
+                .containsExactly(Money.ZERO, Money.of(150_000), Money.of(300_000), Money.of(300_000));
     }
 }

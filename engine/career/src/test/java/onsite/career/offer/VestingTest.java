@@ -27,11 +27,9 @@ class VestingTest {
                     .isEqualTo(shares);
             assertThat(tranches)
                     .as("seed %s: %s", seed, grant)
-                    .allMatch(tranche ->
-                            tranche.units() > 0
-                                    && tranche.month() <= end
-                                    && tranche.month()
-                                            >= grant.afterMonths() + grant.cliffMonths());
+                    .allMatch(tranche -> tranche.units() > 0
+                            && tranche.month() <= end
+                            && tranche.month() >= grant.afterMonths() + grant.cliffMonths());
             assertThat(vesting.worth(end, FLAT)).isEqualTo(grant.stock().value());
         }
     }
@@ -47,8 +45,7 @@ class VestingTest {
         }
         schedule.add(BigDecimal.valueOf(left, 2));
         return new Grant(
-                new Stock.Shares(
-                        random.nextInt(5000), BigDecimal.valueOf(random.nextInt(100_000), 2)),
+                new Stock.Shares(random.nextInt(5000), BigDecimal.valueOf(random.nextInt(100_000), 2)),
                 schedule,
                 random.nextInt(12 * years + 1),
                 Examples.frequency(random),
@@ -57,46 +54,24 @@ class VestingTest {
 
     @Test
     void cliffHoldsBackWhatWouldHaveVested() {
-        var grant =
-                new Grant(
-                        new Stock.Shares(4800, BigDecimal.TEN),
-                        schedule("25", "25", "25", "25"),
-                        12,
-                        Frequency.MONTHLY,
-                        0);
+        var grant = new Grant(
+                new Stock.Shares(4800, BigDecimal.TEN), schedule("25", "25", "25", "25"), 12, Frequency.MONTHLY, 0);
 
-        assertThat(new Vesting(grant).tranches())
-                .hasSize(37)
-                .startsWith(new Tranche(12, 1200), new Tranche(13, 100));
+        assertThat(new Vesting(grant).tranches()).hasSize(37).startsWith(new Tranche(12, 1200), new Tranche(13, 100));
     }
 
     @Test
     void fractionsOfAShareWaitForTheNextDate() {
-        var grant =
-                new Grant(
-                        new Stock.Shares(10, BigDecimal.ONE),
-                        schedule("33", "33", "22", "12"),
-                        0,
-                        Frequency.YEARLY,
-                        0);
+        var grant = new Grant(
+                new Stock.Shares(10, BigDecimal.ONE), schedule("33", "33", "22", "12"), 0, Frequency.YEARLY, 0);
 
         assertThat(new Vesting(grant).tranches())
-                .containsExactly(
-                        new Tranche(12, 3),
-                        new Tranche(24, 3),
-                        new Tranche(36, 2),
-                        new Tranche(48, 2));
+                .containsExactly(new Tranche(12, 3), new Tranche(24, 3), new Tranche(36, 2), new Tranche(48, 2));
     }
 
     @Test
     void scheduleMustAddUp() {
-        assertThatThrownBy(() ->
-                        new Grant(
-                                new Stock.Value(Money.of(1)),
-                                schedule("50", "40"),
-                                0,
-                                Frequency.YEARLY,
-                                0))
+        assertThatThrownBy(() -> new Grant(new Stock.Value(Money.of(1)), schedule("50", "40"), 0, Frequency.YEARLY, 0))
                 .hasMessage("the schedule adds up to 90%: change it so that it adds up to 100%");
     }
 }

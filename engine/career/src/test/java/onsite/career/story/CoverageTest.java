@@ -10,8 +10,9 @@ import onsite.career.story.Coverage.Topic;
 import org.junit.jupiter.api.Test;
 
 class CoverageTest {
-    private static final List<Topic> TOPICS =
-            IntStream.range(0, 10).mapToObj(i -> new Topic("t" + i, "Topic " + i, i % 3)).toList();
+    private static final List<Topic> TOPICS = IntStream.range(0, 10)
+            .mapToObj(i -> new Topic("t" + i, "Topic " + i, i % 3))
+            .toList();
 
     @Test
     void gapsBeginWithWhatIsAskedMost() {
@@ -31,8 +32,7 @@ class CoverageTest {
 
     @Test
     void storiesThatShareTheWorkAreFine() {
-        List<Story> stories =
-                List.of(story("a", 0, 1, 2, 3, 4), story("b", 5, 6, 7, 8, 9), story("c", 0, 5));
+        List<Story> stories = List.of(story("a", 0, 1, 2, 3, 4), story("b", 5, 6, 7, 8, 9), story("c", 0, 5));
 
         assertThat(new Coverage(TOPICS, stories).overused()).isEmpty();
         assertThat(new Coverage(TOPICS, stories).gaps()).isEmpty();

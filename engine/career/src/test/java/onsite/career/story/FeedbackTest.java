@@ -23,7 +23,9 @@ class FeedbackTest {
         assertThat(feedback.remarks())
                 .extracting(remark -> remark.text().replaceAll("[:.?,].*", ""))
                 .isEqualTo(told.advice());
-        assertThat(feedback.shares().values().stream().mapToInt(Integer::intValue).sum())
+        assertThat(feedback.shares().values().stream()
+                        .mapToInt(Integer::intValue)
+                        .sum())
                 .isEqualTo(100);
     }
 

@@ -186,16 +186,15 @@ enum Told {
     private final List<String> advice;
 
     Told(String situation, String task, String action, String result, String... advice) {
-        this.story =
-                new Story(
-                        name(),
-                        Map.of(
-                                Part.SITUATION, situation,
-                                Part.TASK, task,
-                                Part.ACTION, action,
-                                Part.RESULT, result),
-                        "",
-                        new TreeSet<>());
+        this.story = new Story(
+                name(),
+                Map.of(
+                        Part.SITUATION, situation,
+                        Part.TASK, task,
+                        Part.ACTION, action,
+                        Part.RESULT, result),
+                "",
+                new TreeSet<>());
         this.advice = List.of(advice);
     }
 

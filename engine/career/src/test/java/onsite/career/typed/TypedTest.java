@@ -26,33 +26,26 @@ class TypedTest {
     private static final LocalDate TODAY = LocalDate.of(2026, 12, 26);
 
     private static final Optional<Currency> NONE = Optional.empty();
-    private static final Map<String, Function<String, Reading<?>>> READERS =
-            Map.ofEntries(
-                    Map.entry("salary", text -> Typed.salary(text, NONE)),
-                    Map.entry(
-                            "euros",
-                            text -> Typed.salary(text, Optional.of(Currency.getInstance("EUR")))),
-                    Map.entry("grant", text -> Typed.largeSum(text, NONE)),
-                    Map.entry("money", text -> Typed.money(text, NONE)),
-                    Map.entry("price", text -> Typed.price(text, NONE)),
-                    Map.entry("bonus", text -> Typed.bonus(text, NONE)),
-                    Map.entry("percent", Typed::percent),
-                    Map.entry("factor", Typed::factor),
-                    Map.entry("count", Typed::count),
-                    Map.entry("months", Typed::months),
-                    Map.entry("date", text -> Typed.date(text, TODAY)),
-                    Map.entry("past", text -> Typed.pastDate(text, TODAY)),
-                    Map.entry("time", Typed::time),
-                    Map.entry("minutes", text -> Typed.duration(text, ChronoUnit.MINUTES)),
-                    Map.entry("hours", text -> Typed.duration(text, ChronoUnit.HOURS)));
+    private static final Map<String, Function<String, Reading<?>>> READERS = Map.ofEntries(
+            Map.entry("salary", text -> Typed.salary(text, NONE)),
+            Map.entry("euros", text -> Typed.salary(text, Optional.of(Currency.getInstance("EUR")))),
+            Map.entry("grant", text -> Typed.largeSum(text, NONE)),
+            Map.entry("money", text -> Typed.money(text, NONE)),
+            Map.entry("price", text -> Typed.price(text, NONE)),
+            Map.entry("bonus", text -> Typed.bonus(text, NONE)),
+            Map.entry("percent", Typed::percent),
+            Map.entry("factor", Typed::factor),
+            Map.entry("count", Typed::count),
+            Map.entry("months", Typed::months),
+            Map.entry("date", text -> Typed.date(text, TODAY)),
+            Map.entry("past", text -> Typed.pastDate(text, TODAY)),
+            Map.entry("time", Typed::time),
+            Map.entry("minutes", text -> Typed.duration(text, ChronoUnit.MINUTES)),
+            Map.entry("hours", text -> Typed.duration(text, ChronoUnit.HOURS)));
 
     /// `?` starts the choices of a question, and `!` words of a refusal.
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     salary | 0185000 | 185000
                     salary | 185 K | 185000
                     salary | 1,2 Mio. € | 1200000 EUR
@@ -145,18 +138,18 @@ class TypedTest {
                 assertThat(refused.sentence()).contains(text, expected.substring(2));
             }
             case Reading.Question<?> question ->
-                    assertThat(
-                                    question.choices().stream()
-                                            .map(Reading.Choice::text)
-                                            .collect(Collectors.joining(" or ", "? ", "")))
-                            .isEqualTo(expected);
+                assertThat(question.choices().stream()
+                                .map(Reading.Choice::text)
+                                .collect(Collectors.joining(" or ", "? ", "")))
+                        .isEqualTo(expected);
         }
     }
 
     private static String shown(Object value) {
         return switch (value) {
             case Amount amount ->
-                    shown(amount.number()) + amount.currency().map(each -> " " + each).orElse("");
+                shown(amount.number())
+                        + amount.currency().map(each -> " " + each).orElse("");
             case Bonus.Fixed fixed -> shown(fixed.amount());
             case BigDecimal number -> Amounts.plain(number);
             default -> value.toString();
@@ -187,17 +180,13 @@ class TypedTest {
     @Test
     void moneyInAnyLocaleIsReadRightOrAskedAbout() {
         var random = new Random(1);
-        List<Locale> locales =
-                Stream.of("en-US", "de-DE", "fr-FR", "de-CH", "pt-BR")
-                        .map(Locale::forLanguageTag)
-                        .toList();
+        List<Locale> locales = Stream.of("en-US", "de-DE", "fr-FR", "de-CH", "pt-BR")
+                .map(Locale::forLanguageTag)
+                .toList();
         for (int i = 0; i < 3000; i++) {
             int decimals = 2 * random.nextInt(2);
-            var number =
-                    BigDecimal.valueOf(
-                            random.nextLong((long) Math.pow(10, 1 + random.nextInt(11))), decimals);
-            String text =
-                    String.format(locales.get(i % locales.size()), "%,." + decimals + "f", number);
+            var number = BigDecimal.valueOf(random.nextLong((long) Math.pow(10, 1 + random.nextInt(11))), decimals);
+            String text = String.format(locales.get(i % locales.size()), "%,." + decimals + "f", number);
 
             Reading<Amount> reading = Typed.money(text, NONE);
 
@@ -212,18 +201,14 @@ class TypedTest {
 
     @Test
     void whatOnsiteWritesInACurrencyIsReadBack() {
-        for (String code :
-                List.of(
-                        "USD", "EUR", "GBP", "CAD", "AUD", "CHF", "INR", "SGD", "JPY", "CNY", "BRL",
-                        "MXN", "ILS", "KRW", "SEK", "PLN", "HKD", "NZD", "TWD", "PHP", "VND")) {
+        for (String code : List.of(
+                "USD", "EUR", "GBP", "CAD", "AUD", "CHF", "INR", "SGD", "JPY", "CNY", "BRL", "MXN", "ILS", "KRW", "SEK",
+                "PLN", "HKD", "NZD", "TWD", "PHP", "VND")) {
             Currency currency = Currency.getInstance(code);
             for (long amount : List.of(187_500L, 187_450L, 1_250_000L)) {
-                assertThat(
-                                Typed.salary(
-                                                Amounts.exact(Money.of(amount), currency),
-                                                Optional.of(currency))
-                                        .found()
-                                        .map(TypedTest::shown))
+                assertThat(Typed.salary(Amounts.exact(Money.of(amount), currency), Optional.of(currency))
+                                .found()
+                                .map(TypedTest::shown))
                         .contains(amount + " " + code);
             }
         }
@@ -232,13 +217,7 @@ class TypedTest {
     @Test
     void datesInAnyOrderAreReadRightOrAskedAbout() {
         for (String pattern :
-                List.of(
-                        "uuuu-MM-dd",
-                        "d.M.uuuu",
-                        "M/d/uuuu",
-                        "d/M/uu",
-                        "EEE, MMM d, uuuu",
-                        "d MMMM uuuu")) {
+                List.of("uuuu-MM-dd", "d.M.uuuu", "M/d/uuuu", "d/M/uu", "EEE, MMM d, uuuu", "d MMMM uuuu")) {
             for (LocalDate day : TODAY.datesUntil(TODAY.plusYears(2)).toList()) {
                 String text = DateTimeFormatter.ofPattern(pattern, Locale.US).format(day);
                 Reading<LocalDate> reading = Typed.date(text, TODAY);
@@ -256,48 +235,47 @@ class TypedTest {
 
     @Test
     void noTextThrowsAndAnswersEndTheQuestions() {
-        List<String> pieces =
-                List.of(
-                        "0",
-                        "1",
-                        "12",
-                        "85",
-                        "000",
-                        "250",
-                        "2027",
-                        "99999999",
-                        ".",
-                        ",",
-                        " ",
-                        "'",
-                        "/",
-                        "-",
-                        ":",
-                        "%",
-                        "$",
-                        "€",
-                        "¥",
-                        "kr",
-                        "k",
-                        "m",
-                        "b",
-                        "h",
-                        "pm",
-                        "Mar",
-                        "Fri",
-                        "/mo",
-                        "L",
-                        "😀");
+        List<String> pieces = List.of(
+                "0",
+                "1",
+                "12",
+                "85",
+                "000",
+                "250",
+                "2027",
+                "99999999",
+                ".",
+                ",",
+                " ",
+                "'",
+                "/",
+                "-",
+                ":",
+                "%",
+                "$",
+                "€",
+                "¥",
+                "kr",
+                "k",
+                "m",
+                "b",
+                "h",
+                "pm",
+                "Mar",
+                "Fri",
+                "/mo",
+                "L",
+                "😀");
         var random = new Random(2);
         for (int i = 0; i < 8000; i++) {
-            String text =
-                    random.ints(1 + random.nextInt(6), 0, pieces.size())
-                            .mapToObj(pieces::get)
-                            .collect(Collectors.joining());
+            String text = random.ints(1 + random.nextInt(6), 0, pieces.size())
+                    .mapToObj(pieces::get)
+                    .collect(Collectors.joining());
             Typed.firstName(text);
             Typed.ends(text);
-            READERS.forEach((kind, reader) ->
-                    assertThat(questions(reader, text, 0)).as("%s: %s", kind, text).isLessThan(4));
+            READERS.forEach((kind, reader) -> assertThat(questions(reader, text, 0))
+                    .as("%s: %s", kind, text)
+                    .isLessThan(4));
         }
     }
 

@@ -73,16 +73,14 @@ public final class Folder {
     /// The names of all entries, sorted, without hidden files and `README.md`.
     public List<String> names() throws UnreadableException {
         try (Stream<Path> entries = Files.list(realPath)) {
-            List<String> names =
-                    entries.limit(ENTRIES_MAX + 1L)
-                            .map(entry -> entry.getFileName().toString())
-                            .filter(name -> !name.startsWith(".") && !name.equals(README))
-                            .sorted()
-                            .toList();
+            List<String> names = entries.limit(ENTRIES_MAX + 1L)
+                    .map(entry -> entry.getFileName().toString())
+                    .filter(name -> !name.startsWith(".") && !name.equals(README))
+                    .sorted()
+                    .toList();
             if (names.size() > ENTRIES_MAX) {
                 throw new UnreadableException(
-                        0,
-                        "the folder has more than " + ENTRIES_MAX + " entries: that is no package");
+                        0, "the folder has more than " + ENTRIES_MAX + " entries: that is no package");
             }
             return names;
         } catch (IOException e) {
@@ -102,8 +100,7 @@ public final class Folder {
                 throw new UnreadableException(0, "this is a folder where a file is expected");
             }
             if (!attributes.isRegularFile()) {
-                throw new UnreadableException(
-                        0, "this is a device or a pipe where a file is expected");
+                throw new UnreadableException(0, "this is a device or a pipe where a file is expected");
             }
             return decoded(bytes(real, attributes.size()));
         } catch (IOException e) {
@@ -130,8 +127,7 @@ public final class Folder {
     private Path inside(String name) throws UnreadableException {
         Path real = realPath(path.resolve(name));
         if (!real.startsWith(realPath)) {
-            throw new UnreadableException(
-                    0, "this is a link that leaves the folder: put the file itself here");
+            throw new UnreadableException(0, "this is a link that leaves the folder: put the file itself here");
         }
         return real;
     }
@@ -149,8 +145,7 @@ public final class Folder {
                 0,
                 switch (e) {
                     case NoSuchFileException missing -> "there is no such file: write it";
-                    case AccessDeniedException denied ->
-                            "the file can't be read: permission is denied";
+                    case AccessDeniedException denied -> "the file can't be read: permission is denied";
                     default -> "the file can't be read: it may be a link that leads back to itself";
                 });
     }
@@ -163,7 +158,11 @@ public final class Folder {
         int nul = text.indexOf('\0');
         if (nul >= 0) {
             throw new UnreadableException(
-                    1 + (int) text.substring(0, nul).chars().filter(c -> c == '\n').count(),
+                    1
+                            + (int) text.substring(0, nul)
+                                    .chars()
+                                    .filter(c -> c == '\n')
+                                    .count(),
                     "the file is binary: it holds a NUL character, and a text is expected");
         }
         return (text.startsWith("\uFEFF") ? text.substring(1) : text)
@@ -174,18 +173,15 @@ public final class Folder {
     /// The replacement character stands for what can't be decoded, and sometimes for itself.
     private static void refuseMalformed(byte[] bytes) throws UnreadableException {
         var in = ByteBuffer.wrap(bytes);
-        var result =
-                StandardCharsets.UTF_8
-                        .newDecoder()
-                        .onMalformedInput(CodingErrorAction.REPORT)
-                        .onUnmappableCharacter(CodingErrorAction.REPORT)
-                        .decode(in, CharBuffer.allocate(bytes.length), true);
+        var result = StandardCharsets.UTF_8
+                .newDecoder()
+                .onMalformedInput(CodingErrorAction.REPORT)
+                .onUnmappableCharacter(CodingErrorAction.REPORT)
+                .decode(in, CharBuffer.allocate(bytes.length), true);
         if (result.isError()) {
             throw new UnreadableException(
                     lineAt(bytes, in.position()),
-                    String.format(
-                            "the byte 0x%02x is not UTF-8: save the file as UTF-8",
-                            bytes[in.position()]));
+                    String.format("the byte 0x%02x is not UTF-8: save the file as UTF-8", bytes[in.position()]));
         }
     }
 

@@ -13,8 +13,7 @@ record CompanyTagsFile(List<Company> companies) {
 
     private record Company(String id, String name, List<Indication> indications) {}
 
-    private record Indication(
-            String about, String chapter, List<Slug> topics, List<Slug> problems) {}
+    private record Indication(String about, String chapter, List<Slug> topics, List<Slug> problems) {}
 
     static Optional<List<CompanyTags>> read(String text, KnownProblems known, Mistakes mistakes) {
         return new Binder(mistakes)
@@ -22,15 +21,14 @@ record CompanyTagsFile(List<Company> companies) {
                 .usual("problems", List.of())
                 .check(Indication.class, (indication, at) -> check(indication, known, at))
                 .read(text, CompanyTagsFile.class)
-                .map(file -> file.companies.stream().map(each -> tags(each, known)).toList());
+                .map(file ->
+                        file.companies.stream().map(each -> tags(each, known)).toList());
     }
 
     private static void check(Indication indication, KnownProblems known, Lines lines) {
         known.requireKnown(indication, indication.problems, lines);
         if (known.isWhole() && problems(indication, known).isEmpty()) {
-            lines.of(indication)
-                    .mistake(
-                            "no problem is about this: name other topics or problems, or remove it");
+            lines.of(indication).mistake("no problem is about this: name other topics or problems, or remove it");
         }
     }
 
@@ -43,9 +41,7 @@ record CompanyTagsFile(List<Company> companies) {
                 company.id,
                 company.name,
                 company.indications.stream()
-                        .map(each ->
-                                new CompanyTags.Indication(
-                                        each.about, each.chapter, problems(each, known)))
+                        .map(each -> new CompanyTags.Indication(each.about, each.chapter, problems(each, known)))
                         .toList());
     }
 }

@@ -45,11 +45,7 @@ public final class GuideFiles {
         }
         Function<String, Mistakes> inside = name -> mistakes.apply(COMPANIES + "/" + name);
         try {
-            return read(
-                            content.folder(COMPANIES),
-                            TAGS,
-                            inside,
-                            (t, m) -> CompanyTagsFile.read(t, known, m))
+            return read(content.folder(COMPANIES), TAGS, inside, (t, m) -> CompanyTagsFile.read(t, known, m))
                     .orElse(List.of());
         } catch (UnreadableException e) {
             mistakes.apply(COMPANIES).at(e.line(), e.sentence());

@@ -20,9 +20,7 @@ import onsite.exercise.Slug;
 
 /// `roadmap.yaml`.
 record RoadmapFile(
-        Map<Category, Optional<Integer>> problems,
-        Map<Difficulty, Optional<Integer>> percent,
-        List<Topic> topics) {
+        Map<Category, Optional<Integer>> problems, Map<Difficulty, Optional<Integer>> percent, List<Topic> topics) {
     // A longer name doesn't fit into the drawing.
     private static final int NAME_MAX = 28;
 
@@ -93,13 +91,12 @@ record RoadmapFile(
         }
         Topic first = next;
         lines.of(first)
-                .mistake(
-                        "the prerequisites form a cycle: "
-                                + path.subList(path.indexOf(first), path.size()).stream()
-                                        .map(topic -> topic.id + " needs ")
-                                        .collect(Collectors.joining())
-                                + first.id
-                                + "; remove one of them");
+                .mistake("the prerequisites form a cycle: "
+                        + path.subList(path.indexOf(first), path.size()).stream()
+                                .map(topic -> topic.id + " needs ")
+                                .collect(Collectors.joining())
+                        + first.id
+                        + "; remove one of them");
     }
 
     private void requireProblems(KnownProblems known, Lines lines) {
@@ -107,10 +104,7 @@ record RoadmapFile(
         for (Topic topic : topics) {
             if (!problems.containsKey(topic.id)) {
                 lines.of(topic)
-                        .mistake(
-                                "the topic "
-                                        + topic.id
-                                        + " has no problem: add topics or problems, or remove it");
+                        .mistake("the topic " + topic.id + " has no problem: add topics or problems, or remove it");
             }
         }
     }
@@ -119,15 +113,14 @@ record RoadmapFile(
         Map<String, SortedSet<Slug>> problemsByTopic = problemsByTopic(known);
         return new Roadmap(
                 inOrder().stream()
-                        .map(topic ->
-                                new Roadmap.Topic(
-                                        topic.id,
-                                        topic.name,
-                                        topic.sentence,
-                                        topic.priority,
-                                        topic.asked,
-                                        topic.before(),
-                                        problemsByTopic.getOrDefault(topic.id, new TreeSet<>())))
+                        .map(topic -> new Roadmap.Topic(
+                                topic.id,
+                                topic.name,
+                                topic.sentence,
+                                topic.priority,
+                                topic.asked,
+                                topic.before(),
+                                problemsByTopic.getOrDefault(topic.id, new TreeSet<>())))
                         .toList(),
                 new Targets(present(problems), present(percent)));
     }
@@ -145,11 +138,10 @@ record RoadmapFile(
         Set<String> placed = new HashSet<>();
         Optional<Topic> next = Optional.of(topics.getFirst());
         while (next.isPresent()) {
-            next =
-                    topics.stream()
-                            .filter(topic -> !placed.contains(topic.id))
-                            .filter(topic -> placed.containsAll(topic.before()))
-                            .findFirst();
+            next = topics.stream()
+                    .filter(topic -> !placed.contains(topic.id))
+                    .filter(topic -> placed.containsAll(topic.before()))
+                    .findFirst();
             next.ifPresent(topic -> {
                 ordered.add(topic);
                 placed.add(topic.id);

@@ -53,49 +53,45 @@ record CompanyFile(
             List<String> lookedFor) {
 
         List<Round> all() {
-            var round =
-                    new Round(
-                            phase,
-                            type,
-                            name.orElse(type.label()),
-                            also,
-                            minutes,
-                            questions.orElse(type.questionsUsual()),
-                            difficulty,
-                            onlyFor,
-                            veto,
-                            lookedFor);
+            var round = new Round(
+                    phase,
+                    type,
+                    name.orElse(type.label()),
+                    also,
+                    minutes,
+                    questions.orElse(type.questionsUsual()),
+                    difficulty,
+                    onlyFor,
+                    veto,
+                    lookedFor);
             return Collections.nCopies(times, round);
         }
     }
 
     /// Names of exercises that don't exist are reported, but don't remove the company: the exercise
     /// may be broken.
-    static Optional<Company> read(
-            Slug slug, String text, Mistakes mistakes, Catalog catalog, Questions questions) {
-        var binder =
-                new Binder(mistakes)
-                        .key("source", "rounds")
-                        .range("minutes", Round.MINUTES.least(), Round.MINUTES.most())
-                        .range("questions", Round.QUESTIONS.least(), Round.QUESTIONS.most())
-                        .range("times", 1, 4)
-                        .usual("also", Set.of())
-                        .usual("times", 1)
-                        .usual("difficulty", EnumSet.allOf(Difficulty.class))
-                        .usual("veto", false)
-                        .usual("topics", Set.of())
-                        .usual("problems", Set.of())
-                        .usual("themes", Set.of())
-                        .usual("questions", Set.of())
-                        .usual("culture", List.of())
-                        .usual("facts", List.of())
-                        .range("year", 2000, 2100)
-                        .check(Rounds.class, CompanyFile::checkAlso);
+    static Optional<Company> read(Slug slug, String text, Mistakes mistakes, Catalog catalog, Questions questions) {
+        var binder = new Binder(mistakes)
+                .key("source", "rounds")
+                .range("minutes", Round.MINUTES.least(), Round.MINUTES.most())
+                .range("questions", Round.QUESTIONS.least(), Round.QUESTIONS.most())
+                .range("times", 1, 4)
+                .usual("also", Set.of())
+                .usual("times", 1)
+                .usual("difficulty", EnumSet.allOf(Difficulty.class))
+                .usual("veto", false)
+                .usual("topics", Set.of())
+                .usual("problems", Set.of())
+                .usual("themes", Set.of())
+                .usual("questions", Set.of())
+                .usual("culture", List.of())
+                .usual("facts", List.of())
+                .range("year", 2000, 2100)
+                .check(Rounds.class, CompanyFile::checkAlso);
         Optional<CompanyFile> file = binder.read(text, CompanyFile.class);
         file.flatMap(CompanyFile::typical)
                 .ifPresent(typical ->
-                        requireKnown(
-                                typical, binder.lines(), catalog.problems().values(), questions));
+                        requireKnown(typical, binder.lines(), catalog.problems().values(), questions));
         return file.map(company -> company.named(slug));
     }
 
@@ -116,15 +112,13 @@ record CompanyFile(
     private static void checkAlso(Rounds round, Lines lines) {
         if (round.also.contains(round.type)) {
             lines.of(round, "also")
-                    .mistake(
-                            round.type.id()
-                                    + " is already the type of this round: remove it, or set"
-                                    + " questions to ask more of them");
+                    .mistake(round.type.id()
+                            + " is already the type of this round: remove it, or set"
+                            + " questions to ask more of them");
         }
     }
 
-    private static void requireKnown(
-            Typical typical, Lines lines, Collection<Problem> problems, Questions questions) {
+    private static void requireKnown(Typical typical, Lines lines, Collection<Problem> problems, Questions questions) {
         lines.requireKnown(
                 typical,
                 "topics",

@@ -38,12 +38,11 @@ final class InterviewFiles {
         Span sum = frame.minutesOfStages();
         if (sum.least() > frame.minutes().most() || sum.most() < frame.minutes().least()) {
             lines.of(frame, "minutes")
-                    .mistake(
-                            "the round has "
-                                    + frame.minutes()
-                                    + " minutes, but its stages take "
-                                    + sum
-                                    + ": change one of them");
+                    .mistake("the round has "
+                            + frame.minutes()
+                            + " minutes, but its stages take "
+                            + sum
+                            + ": change one of them");
         }
     }
 
@@ -77,12 +76,11 @@ final class InterviewFiles {
             lines.requireKnown(step, "stage", List.of(step.stage()), stages, "stage");
             if (step.count() > before) {
                 lines.of(step, "count")
-                        .mistake(
-                                "the count can't grow from "
-                                        + before
-                                        + " to "
-                                        + step.count()
-                                        + ": fewer people reach each step of a funnel");
+                        .mistake("the count can't grow from "
+                                + before
+                                + " to "
+                                + step.count()
+                                + ": fewer people reach each step of a funnel");
             }
             before = step.count();
         }

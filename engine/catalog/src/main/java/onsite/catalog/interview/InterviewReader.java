@@ -38,11 +38,10 @@ final class InterviewReader {
     /// Problems by company, which lie beside the companies and are read elsewhere.
     private static final String TAGS = "tags.yaml";
 
-    private static final List<String> QUESTION_FILES =
-            Stream.of(RoundType.values())
-                    .filter(type -> !type.takesProblems())
-                    .map(type -> type.id() + YAML)
-                    .toList();
+    private static final List<String> QUESTION_FILES = Stream.of(RoundType.values())
+            .filter(type -> !type.takesProblems())
+            .map(type -> type.id() + YAML)
+            .toList();
 
     private final Path contentRoot;
     private final Catalog catalog;
@@ -64,7 +63,8 @@ final class InterviewReader {
             Folder folder = Folder.open(contentRoot).folder(INTERVIEW);
             refuseStrangers(folder, shown);
             frames = file(folder, shown, "frame.yaml", InterviewFiles::frames).orElse(Map.of());
-            rubrics = file(folder, shown, "rubric.yaml", InterviewFiles::rubrics).orElse(Map.of());
+            rubrics =
+                    file(folder, shown, "rubric.yaml", InterviewFiles::rubrics).orElse(Map.of());
             process = file(folder, shown, "process.yaml", InterviewFiles::process);
             day = file(folder, shown, "day.yaml", InterviewFiles::day);
             questions = questions(folder, shown.resolve(QUESTIONS));
@@ -72,8 +72,7 @@ final class InterviewReader {
             diagnostics.add(shown, e);
         }
         SortedMap<Slug, Company> companies = companies(questions);
-        return new InterviewContent(
-                companies, frames, rubrics, questions, process, day, diagnostics.all());
+        return new InterviewContent(companies, frames, rubrics, questions, process, day, diagnostics.all());
     }
 
     private void refuseStrangers(Folder folder, Path shown) throws UnreadableException {
@@ -91,10 +90,7 @@ final class InterviewReader {
     }
 
     private <T> Optional<T> file(
-            Folder folder,
-            Path shown,
-            String name,
-            BiFunction<String, Mistakes, Optional<T>> reader) {
+            Folder folder, Path shown, String name, BiFunction<String, Mistakes, Optional<T>> reader) {
         Path file = shown.resolve(name);
         try {
             return reader.apply(folder.read(name), diagnostics.in(file));
@@ -112,10 +108,9 @@ final class InterviewReader {
         try {
             Folder folder = interview.folder(QUESTIONS);
             for (String name : folder.names()) {
-                Optional<RoundType> type =
-                        QUESTION_FILES.contains(name)
-                                ? RoundType.of(name.substring(0, name.length() - YAML.length()))
-                                : Optional.empty();
+                Optional<RoundType> type = QUESTION_FILES.contains(name)
+                        ? RoundType.of(name.substring(0, name.length() - YAML.length()))
+                        : Optional.empty();
                 if (type.isEmpty()) {
                     diagnostics.add(
                             shown.resolve(name),
@@ -130,13 +125,12 @@ final class InterviewReader {
                                 folder,
                                 shown,
                                 name,
-                                (text, mistakes) ->
-                                        QuestionsFile.read(
-                                                type.get(),
-                                                text,
-                                                mistakes,
-                                                themeIds.in(shown.resolve(name)),
-                                                slugs.in(shown.resolve(name))))
+                                (text, mistakes) -> QuestionsFile.read(
+                                        type.get(),
+                                        text,
+                                        mistakes,
+                                        themeIds.in(shown.resolve(name)),
+                                        slugs.in(shown.resolve(name))))
                         .ifPresent(file -> {
                             themes.addAll(file.themes());
                             file.questions().forEach(q -> questions.put(q.slug(), q));
@@ -179,7 +173,6 @@ final class InterviewReader {
                 folder,
                 shown,
                 name,
-                (text, mistakes) ->
-                        CompanyFile.read(new Slug(slug), text, mistakes, catalog, questions));
+                (text, mistakes) -> CompanyFile.read(new Slug(slug), text, mistakes, catalog, questions));
     }
 }

@@ -29,20 +29,17 @@ record QuestionsFile(List<Theme> themes, List<Question> questions) {
                 .usual("frequencies", Map.of())
                 .usual("followUps", List.of())
                 .check(Theme.class, (theme, at) -> themes.accept(at.of(theme, "id")))
-                .check(
-                        Question.class,
-                        (question, at) -> {
-                            questions.accept(at.of(question, "slug"));
-                            requireCode(question, at);
-                        })
+                .check(Question.class, (question, at) -> {
+                    questions.accept(at.of(question, "slug"));
+                    requireCode(question, at);
+                })
                 .check(QuestionsFile.class, QuestionsFile::checkThemes)
                 .read(text, QuestionsFile.class);
     }
 
     private static void requireCode(Question question, Lines lines) {
         if (question.round() == RoundType.CODE_REVIEW && question.code().isEmpty()) {
-            lines.of(question)
-                    .mistake("code is missing: write code: | and the class to review below it");
+            lines.of(question).mistake("code is missing: write code: | and the class to review below it");
         }
     }
 
@@ -54,11 +51,7 @@ record QuestionsFile(List<Theme> themes, List<Question> questions) {
         }
         for (Theme theme : file.themes) {
             if (!used.contains(theme.id())) {
-                lines.of(theme)
-                        .mistake(
-                                "no question has the theme "
-                                        + theme.id()
-                                        + ": write one, or remove the theme");
+                lines.of(theme).mistake("no question has the theme " + theme.id() + ": write one, or remove the theme");
             }
         }
     }

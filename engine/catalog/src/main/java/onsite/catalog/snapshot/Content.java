@@ -14,21 +14,12 @@ import onsite.catalog.interview.InterviewContent;
 ///
 /// @param snapshot where it's kept for the next start, if it is
 public record Content(
-        Path root,
-        Catalog catalog,
-        Decks decks,
-        InterviewContent interview,
-        Optional<Snapshot> snapshot) {
+        Path root, Catalog catalog, Decks decks, InterviewContent interview, Optional<Snapshot> snapshot) {
 
     /// Whatever lies there, this answers: a mistake of an author becomes a diagnostic.
     public static Content read(Path root) {
         Catalog catalog = Catalog.read(root);
-        return new Content(
-                root,
-                catalog,
-                Decks.read(root),
-                InterviewContent.read(root, catalog),
-                Optional.empty());
+        return new Content(root, catalog, Decks.read(root), InterviewContent.read(root, catalog), Optional.empty());
     }
 
     Content in(Snapshot kept) {

@@ -28,8 +28,7 @@ record FolderState(long digest, Instant newest) {
         var walk = new Walk();
         try {
             return walk.add(root.toRealPath(), mix(0, root.toString()))
-                    ? Optional.of(
-                            new FolderState(walk.digest, Instant.ofEpochSecond(0, walk.newest)))
+                    ? Optional.of(new FolderState(walk.digest, Instant.ofEpochSecond(0, walk.newest)))
                     : Optional.empty();
         } catch (IOException | InvalidPathException e) {
             return Optional.empty();
@@ -68,8 +67,7 @@ record FolderState(long digest, Instant newest) {
         /// @return false to give up
         boolean add(Path path, long place) throws IOException {
             BasicFileAttributes attributes =
-                    Files.readAttributes(
-                            path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                    Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             if (attributes.isSymbolicLink() || ++entries > ENTRIES_MAX) {
                 return false;
             }

@@ -28,13 +28,10 @@ record KeptFile(Path file, long key) {
         try {
             byte[] bytes = Files.readAllBytes(file);
             try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
-                boolean fits =
-                        RecordCodec.readText(in).equals(FORM)
-                                && in.readLong() == key
-                                && in.readLong() == checksum(bytes, bytes.length - in.available());
-                return fits
-                        ? Optional.of(type.cast(new RecordCodec(type).read(in)))
-                        : Optional.empty();
+                boolean fits = RecordCodec.readText(in).equals(FORM)
+                        && in.readLong() == key
+                        && in.readLong() == checksum(bytes, bytes.length - in.available());
+                return fits ? Optional.of(type.cast(new RecordCodec(type).read(in))) : Optional.empty();
             }
         } catch (IOException | RuntimeException e) {
             return Optional.empty(); // not whole

@@ -92,10 +92,9 @@ final class RecordCodec {
     private Codec codec(Type type) {
         Codec known = codecs.get(type);
         if (known == null) {
-            known =
-                    type instanceof ParameterizedType of
-                            ? ofMany((Class<?>) of.getRawType(), of.getActualTypeArguments())
-                            : ofOne((Class<?>) type);
+            known = type instanceof ParameterizedType of
+                    ? ofMany((Class<?>) of.getRawType(), of.getActualTypeArguments())
+                    : ofOne((Class<?>) type);
             codecs.put(type, known);
         }
         return known;
@@ -107,30 +106,21 @@ final class RecordCodec {
         }
         if (type.isEnum()) {
             List<?> constants = List.of(type.getEnumConstants());
-            return new Codec(
-                    (out, v) -> out.writeByte(constants.indexOf(v)),
-                    in -> constants.get(in.readByte()));
+            return new Codec((out, v) -> out.writeByte(constants.indexOf(v)), in -> constants.get(in.readByte()));
         }
         if (type.isSealed()) {
             return ofSealed(leaves(type).toList());
         }
         return switch (type.getName()) {
-            case "int", "java.lang.Integer" ->
-                    new Codec((out, v) -> out.writeInt((Integer) v), DataInput::readInt);
+            case "int", "java.lang.Integer" -> new Codec((out, v) -> out.writeInt((Integer) v), DataInput::readInt);
             case "long" -> new Codec((out, v) -> out.writeLong((Long) v), DataInput::readLong);
-            case "double" ->
-                    new Codec((out, v) -> out.writeDouble((Double) v), DataInput::readDouble);
-            case "boolean" ->
-                    new Codec((out, v) -> out.writeBoolean((Boolean) v), DataInput::readBoolean);
-            case "java.lang.String" ->
-                    new Codec((out, v) -> writeText(out, (String) v), RecordCodec::readText);
+            case "double" -> new Codec((out, v) -> out.writeDouble((Double) v), DataInput::readDouble);
+            case "boolean" -> new Codec((out, v) -> out.writeBoolean((Boolean) v), DataInput::readBoolean);
+            case "java.lang.String" -> new Codec((out, v) -> writeText(out, (String) v), RecordCodec::readText);
             case "java.nio.file.Path" ->
-                    new Codec(
-                            (out, v) -> writeText(out, v.toString()), in -> Path.of(readText(in)));
+                new Codec((out, v) -> writeText(out, v.toString()), in -> Path.of(readText(in)));
             case "java.time.Duration" ->
-                    new Codec(
-                            (out, v) -> out.writeLong(((Duration) v).toNanos()),
-                            in -> Duration.ofNanos(in.readLong()));
+                new Codec((out, v) -> out.writeLong(((Duration) v).toNanos()), in -> Duration.ofNanos(in.readLong()));
             default -> throw new IllegalArgumentException(type + " can't be kept");
         };
     }
@@ -159,18 +149,15 @@ final class RecordCodec {
             case "java.util.Map" -> ofMap(of, LinkedHashMap::new);
             case "java.util.SortedMap" -> ofMap(of, TreeMap::new);
             case "java.util.Optional" ->
-                    new Codec(
-                            (out, v) -> {
-                                Optional<?> value = (Optional<?>) v;
-                                out.writeBoolean(value.isPresent());
-                                if (value.isPresent()) {
-                                    write(out, of[0], value.get());
-                                }
-                            },
-                            in ->
-                                    in.readBoolean()
-                                            ? Optional.of(read(in, of[0]))
-                                            : Optional.empty());
+                new Codec(
+                        (out, v) -> {
+                            Optional<?> value = (Optional<?>) v;
+                            out.writeBoolean(value.isPresent());
+                            if (value.isPresent()) {
+                                write(out, of[0], value.get());
+                            }
+                        },
+                        in -> in.readBoolean() ? Optional.of(read(in, of[0])) : Optional.empty());
             default -> throw new IllegalArgumentException(raw + " can't be kept");
         };
     }
@@ -235,8 +222,7 @@ final class RecordCodec {
     }
 
     private static Constructor<?> constructor(Class<?> type, RecordComponent[] components) {
-        Class<?>[] types =
-                Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         try {
             Constructor<?> constructor = type.getDeclaredConstructor(types);
             constructor.setAccessible(true);

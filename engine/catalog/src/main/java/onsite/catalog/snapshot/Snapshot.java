@@ -23,12 +23,11 @@ public record Snapshot(Path file, long state) {
             return Content.read(root);
         }
         var kept = new KeptFile(file, state.get().digest());
-        return kept.read(Content.class)
-                .orElseGet(() -> {
-                    Content content = Content.read(root);
-                    Content marked = content.in(new Snapshot(file, kept.key()));
-                    return kept.write(marked, state.get()::isSettledAt) ? marked : content;
-                });
+        return kept.read(Content.class).orElseGet(() -> {
+            Content content = Content.read(root);
+            Content marked = content.in(new Snapshot(file, kept.key()));
+            return kept.write(marked, state.get()::isSettledAt) ? marked : content;
+        });
     }
 
     /// Whether nothing in a content folder has changed since then, as far as can be told.
@@ -38,11 +37,10 @@ public record Snapshot(Path file, long state) {
 
     <R extends Record> R extract(String name, Class<R> type, Supplier<R> make) {
         var kept = new KeptFile(file.resolveSibling(file.getFileName() + "." + name), state);
-        return kept.read(type)
-                .orElseGet(() -> {
-                    R made = make.get();
-                    kept.write(made, _ -> true);
-                    return made;
-                });
+        return kept.read(type).orElseGet(() -> {
+            R made = make.get();
+            kept.write(made, _ -> true);
+            return made;
+        });
     }
 }

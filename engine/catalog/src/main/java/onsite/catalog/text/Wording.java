@@ -38,9 +38,7 @@ public final class Wording {
             default -> {
                 // Formats (such as right-to-left marks) and lone surrogates would garble the line.
                 int kind = Character.getType(character);
-                if (Character.isISOControl(character)
-                        || kind == Character.FORMAT
-                        || kind == Character.SURROGATE) {
+                if (Character.isISOControl(character) || kind == Character.FORMAT || kind == Character.SURROGATE) {
                     shown.append(String.format(Locale.ROOT, "\\u%04x", character));
                 } else {
                     shown.appendCodePoint(character);
@@ -80,7 +78,9 @@ public final class Wording {
 
     /// `; did you mean x?`-like ending for a message, or nothing.
     public static String suggestion(String word, Collection<String> options) {
-        return nearest(word, options).map(near -> "; did you mean " + near + "?").orElse("");
+        return nearest(word, options)
+                .map(near -> "; did you mean " + near + "?")
+                .orElse("");
     }
 
     /// Whether a word is the meant one but for at most one slip in four letters: nearer than what

@@ -43,11 +43,10 @@ public final class Binder {
     private int found;
 
     public Binder(Mistakes mistakes) {
-        this.mistakes =
-                (line, sentence) -> {
-                    found++;
-                    mistakes.at(line, sentence);
-                };
+        this.mistakes = (line, sentence) -> {
+            found++;
+            mistakes.at(line, sentence);
+        };
         form(Slug.class, Slug::new);
     }
 
@@ -134,7 +133,8 @@ public final class Binder {
     private Optional<?> record(YamlValue value, Class<?> type) {
         int before = found;
         List<RecordComponent> components = List.of(type.getRecordComponents());
-        Optional<Map<String, YamlValue>> read = value.entries(keys(components.stream()).toList());
+        Optional<Map<String, YamlValue>> read =
+                value.entries(keys(components.stream()).toList());
         if (read.isEmpty()) {
             return Optional.empty();
         }
@@ -143,14 +143,11 @@ public final class Binder {
         var arguments = new ArrayList<@Nullable Object>();
         for (RecordComponent component : components) {
             String name = component.getName();
-            if (usual.containsKey(name)
-                    && !values.containsKey(key(name))
-                    && component.getType() != Optional.class) {
+            if (usual.containsKey(name) && !values.containsKey(key(name)) && component.getType() != Optional.class) {
                 arguments.add(usual.get(name));
             } else {
-                arguments.add(
-                        value(value, values, key(name), component.getGenericType(), name)
-                                .orElse(null));
+                arguments.add(value(value, values, key(name), component.getGenericType(), name)
+                        .orElse(null));
             }
         }
         if (found > before) {
@@ -178,12 +175,10 @@ public final class Binder {
     /// The value of a key, which may be missing.
     ///
     /// @param name the component whose rules apply
-    private Optional<?> value(
-            YamlValue in, Map<String, YamlValue> values, String key, Type type, String name) {
+    private Optional<?> value(YamlValue in, Map<String, YamlValue> values, String key, Type type, String name) {
         YamlValue value = values.get(key);
         if (raw(type) == Optional.class) {
-            return Optional.of(
-                    Optional.ofNullable(value).flatMap(v -> value(v, argument(type, 0), name)));
+            return Optional.of(Optional.ofNullable(value).flatMap(v -> value(v, argument(type, 0), name)));
         }
         if (value != null) {
             return value(value, type, name);
@@ -213,16 +208,13 @@ public final class Binder {
                 if (!raw.isEnum() && !raw.isRecord()) {
                     throw new IllegalStateException(raw + " needs a form: see Binder.form");
                 }
-                yield raw.isEnum()
-                        ? Scalars.word(value, raw.getEnumConstants())
-                        : record(value, raw);
+                yield raw.isEnum() ? Scalars.word(value, raw.getEnumConstants()) : record(value, raw);
             }
         };
     }
 
     /// @param elements an empty list or set
-    private Optional<?> elements(
-            YamlValue value, Type type, String name, Collection<Object> elements) {
+    private Optional<?> elements(YamlValue value, Type type, String name, Collection<Object> elements) {
         for (YamlValue each : isLenient ? value.elements() : value.list().orElse(List.of())) {
             Optional<?> element = value(each, argument(type, 0), name);
             if (element.filter(e -> !elements.add(e)).isPresent()) {
@@ -237,13 +229,12 @@ public final class Binder {
     private Optional<?> map(YamlValue value, Type type, String name) {
         Object[] constants = raw(argument(type, 0)).getEnumConstants();
         var map = new LinkedHashMap<Object, Object>();
-        value.entries(Stream.of(constants).map(Scalars::word).toList())
-                .ifPresent(values -> {
-                    for (Object constant : constants) {
-                        value(value, values, Scalars.word(constant), argument(type, 1), name)
-                                .ifPresent(each -> map.put(constant, each));
-                    }
-                });
+        value.entries(Stream.of(constants).map(Scalars::word).toList()).ifPresent(values -> {
+            for (Object constant : constants) {
+                value(value, values, Scalars.word(constant), argument(type, 1), name)
+                        .ifPresent(each -> map.put(constant, each));
+            }
+        });
         return Optional.of(map);
     }
 
@@ -260,11 +251,9 @@ public final class Binder {
             return mapping(Stream.of(raw(argument(type, 0)).getEnumConstants()).map(Scalars::word));
         }
         if (raw.isRecord() && !forms.containsKey(raw) && raw != Span.class) {
-            return mapping(
-                    keys(
-                            Stream.of(raw.getRecordComponents())
-                                    .filter(each -> each.getType() != Optional.class)
-                                    .filter(each -> !usual.containsKey(each.getName()))));
+            return mapping(keys(Stream.of(raw.getRecordComponents())
+                    .filter(each -> each.getType() != Optional.class)
+                    .filter(each -> !usual.containsKey(each.getName()))));
         }
         return Scalars.example(raw, ranges.getOrDefault(name, ANY_NUMBER));
     }
@@ -281,10 +270,8 @@ public final class Binder {
         return ((ParameterizedType) type).getActualTypeArguments()[index];
     }
 
-    private static Record construct(
-            Class<?> type, List<RecordComponent> components, List<@Nullable Object> arguments) {
-        Class<?>[] types =
-                components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
+    private static Record construct(Class<?> type, List<RecordComponent> components, List<@Nullable Object> arguments) {
+        Class<?>[] types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
         try {
             var constructor = type.getDeclaredConstructor(types);
             constructor.setAccessible(true);

@@ -16,13 +16,7 @@ public final class Ids {
         return id -> {
             var earlier = places.putIfAbsent(id.toString(), new Place(file, id.line()));
             if (earlier != null && !earlier.file.equals(file)) {
-                id.mistake(
-                        id
-                                + " is already used at "
-                                + earlier.file
-                                + ":"
-                                + earlier.line
-                                + ": change one of them");
+                id.mistake(id + " is already used at " + earlier.file + ":" + earlier.line + ": change one of them");
             }
         };
     }

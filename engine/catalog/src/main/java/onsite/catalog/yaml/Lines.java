@@ -42,8 +42,7 @@ public final class Lines {
     ///
     /// @param key whose value the words are
     /// @param what they should name, such as `theme`
-    public void requireKnown(
-            Record record, String key, Collection<?> words, Collection<String> known, String what) {
+    public void requireKnown(Record record, String key, Collection<?> words, Collection<String> known, String what) {
         for (Object word : words) {
             String text = word.toString();
             if (!known.isEmpty() && !known.contains(text)) {
@@ -58,17 +57,10 @@ public final class Lines {
         for (Object record : records) {
             Place place = places.get(record);
             YamlValue value = place == null ? null : place.values().get(key);
-            Integer earlier =
-                    value == null ? null : lines.putIfAbsent(value.toString(), value.line());
+            Integer earlier = value == null ? null : lines.putIfAbsent(value.toString(), value.line());
             if (value != null && earlier != null) {
                 value.mistake(
-                        "the "
-                                + key
-                                + " "
-                                + value
-                                + " is already used on line "
-                                + earlier
-                                + ": change one of them");
+                        "the " + key + " " + value + " is already used on line " + earlier + ": change one of them");
             }
         }
     }

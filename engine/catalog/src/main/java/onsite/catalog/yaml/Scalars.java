@@ -51,11 +51,10 @@ final class Scalars {
     }
 
     static Optional<Integer> number(YamlValue value, Span range) {
-        Optional<Integer> number =
-                value.word()
-                        .filter(word -> DIGITS.matcher(word).matches())
-                        .map(Integer::valueOf)
-                        .filter(range::contains);
+        Optional<Integer> number = value.word()
+                .filter(word -> DIGITS.matcher(word).matches())
+                .map(Integer::valueOf)
+                .filter(range::contains);
         if (number.isEmpty()) {
             value.mustBe("a whole number from " + range.least() + " to " + range.most());
         }
@@ -68,7 +67,8 @@ final class Scalars {
             return number(value, range).map(number -> new Span(number, number));
         }
         List<YamlValue> ends = value.list().orElse(List.of());
-        List<Integer> numbers = ends.stream().flatMap(end -> number(end, range).stream()).toList();
+        List<Integer> numbers =
+                ends.stream().flatMap(end -> number(end, range).stream()).toList();
         if (ends.isEmpty() || numbers.size() < ends.size()) {
             return Optional.empty();
         }

@@ -22,8 +22,7 @@ final class SyntaxMistake {
         } else if (context.contains("quoted scalar") && problem.contains("found unexpected")) {
             mistakes.at(begun, "this is not YAML: a quote on this line is never closed");
         } else if (problem.contains("could not find expected ':'")) {
-            mistakes.at(
-                    begun, "this is not YAML: a key needs a colon and a space, as in key: value");
+            mistakes.at(begun, "this is not YAML: a key needs a colon and a space, as in key: value");
         } else {
             String line = text.lines().skip(Math.max(0, found - 1)).findFirst().orElse("");
             mistakes.at(found, "this is not YAML: " + cause(problem, line, begun));
@@ -51,8 +50,7 @@ final class SyntaxMistake {
                     ? "a list starts on the line below its key"
                     : "this line is indented too far, or the one above lacks a colon and a space";
         }
-        if (problem.matches(
-                "expected (<block end>|'<document start>'), but found .?(<block|-|\\?).*")) {
+        if (problem.matches("expected (<block end>|'<document start>'), but found .?(<block|-|\\?).*")) {
             return "this line isn't indented like the others at its level";
         }
         return Wording.shortened(problem) + "; " + QUOTES;

@@ -27,8 +27,9 @@ public final class YamlFile {
     /// Repairs what text gets when it's copied from a web page or a document: no-break spaces where
     /// YAML needs plain ones, and a last line of `---`. Line numbers stay the same.
     public static String tidied(String text) {
-        String spaced =
-                SYNTAX_SPACES.matcher(text).replaceAll(it -> " ".repeat(it.group().length()));
+        String spaced = SYNTAX_SPACES
+                .matcher(text)
+                .replaceAll(it -> " ".repeat(it.group().length()));
         return LAST_SEPARATOR.matcher(spaced).replaceFirst("\n");
     }
 
@@ -39,8 +40,7 @@ public final class YamlFile {
     /// @return empty if the text isn't a mapping, which has been reported
     public static Optional<Map<String, YamlValue>> read(
             String text, String name, List<String> known, Mistakes mistakes) {
-        return read(text, name, mistakes)
-                .flatMap(file -> file.entries(file.isNothing() ? List.of() : known));
+        return read(text, name, mistakes).flatMap(file -> file.entries(file.isNothing() ? List.of() : known));
     }
 
     /// The outermost value.
@@ -59,9 +59,7 @@ public final class YamlFile {
             return Optional.empty();
         }
         try {
-            Node root =
-                    new Yaml(new SafeConstructor(options()))
-                            .compose(new StringReader(tidied(text)));
+            Node root = new Yaml(new SafeConstructor(options())).compose(new StringReader(tidied(text)));
             return Optional.of(new YamlValue(root, name, mistakes));
         } catch (MarkedYAMLException e) {
             SyntaxMistake.report(e, tidied(text), mistakes);
@@ -86,9 +84,7 @@ public final class YamlFile {
             return "aliases (*name) of lists and mappings are not allowed: write out the value";
         }
         if (message.contains("esting")) {
-            return "lists and mappings are nested deeper than "
-                    + NESTING_MAX
-                    + " levels: no file needs that";
+            return "lists and mappings are nested deeper than " + NESTING_MAX + " levels: no file needs that";
         }
         return "this is not YAML: " + Wording.shortened(message);
     }

@@ -70,17 +70,16 @@ public final class YamlValue {
     ///
     /// @param what it should name, such as `theme`
     public void unknown(String word, Collection<String> known, String what) {
-        mistake(
-                "there is no "
-                        + what
-                        + " "
-                        + Wording.quoted(word)
-                        + Wording.nearest(word, known)
-                                .map(near -> ": did you mean " + near + "?")
-                                .orElse(
-                                        known.size() > LISTED_MAX
-                                                ? ": add it first, or remove it here"
-                                                : ": use " + Wording.either(List.copyOf(known))));
+        mistake("there is no "
+                + what
+                + " "
+                + Wording.quoted(word)
+                + Wording.nearest(word, known)
+                        .map(near -> ": did you mean " + near + "?")
+                        .orElse(
+                                known.size() > LISTED_MAX
+                                        ? ": add it first, or remove it here"
+                                        : ": use " + Wording.either(List.copyOf(known))));
     }
 
     /// Builds something from this value.
@@ -173,9 +172,7 @@ public final class YamlValue {
         }
         List<YamlValue> values = new ArrayList<>();
         for (Node each : sequence.getValue()) {
-            values.add(
-                    new YamlValue(
-                            each, "element " + (values.size() + 1) + " of " + name, mistakes));
+            values.add(new YamlValue(each, "element " + (values.size() + 1) + " of " + name, mistakes));
         }
         return Optional.of(values);
     }
@@ -212,8 +209,7 @@ public final class YamlValue {
             String word = scalar.getValue();
             if (!known.isEmpty() && !known.contains(word)) {
                 key.mistake(unknown(word, known));
-            } else if (values.put(word, new YamlValue(entry.getValueNode(), word, mistakes))
-                    != null) {
+            } else if (values.put(word, new YamlValue(entry.getValueNode(), word, mistakes)) != null) {
                 key.mistake(word + " appears twice: remove one");
             }
         }
@@ -233,7 +229,8 @@ public final class YamlValue {
     YamlValue element(String text) {
         return node instanceof SequenceNode sequence
                 ? sequence.getValue().stream()
-                        .filter(each -> each instanceof ScalarNode s && s.getValue().equals(text))
+                        .filter(each ->
+                                each instanceof ScalarNode s && s.getValue().equals(text))
                         .map(each -> new YamlValue(each, name, mistakes))
                         .findFirst()
                         .orElse(this)
@@ -244,11 +241,10 @@ public final class YamlValue {
         if (tagged == null || Tag.standardTags.contains(tagged.getTag())) {
             return true;
         }
-        mistake(
-                name
-                        + " has the tag "
-                        + Wording.quoted(tagged.getTag().getValue())
-                        + ": tags are not allowed, remove it");
+        mistake(name
+                + " has the tag "
+                + Wording.quoted(tagged.getTag().getValue())
+                + ": tags are not allowed, remove it");
         return false;
     }
 
@@ -258,8 +254,7 @@ public final class YamlValue {
         return switch (node) {
             case MappingNode mapping -> "a mapping";
             case SequenceNode sequence -> "a list";
-            case ScalarNode scalar when !scalar.getValue().isBlank() ->
-                    Wording.quoted(scalar.getValue());
+            case ScalarNode scalar when !scalar.getValue().isBlank() -> Wording.quoted(scalar.getValue());
             case null, default -> "";
         };
     }

@@ -16,8 +16,7 @@ final class ContentRoot {
         while (!Files.isDirectory(folder.resolve("content"))) {
             folder = folder.getParent();
             if (folder == null) {
-                throw new IllegalStateException(
-                        "no folder above the working directory holds content/");
+                throw new IllegalStateException("no folder above the working directory holds content/");
             }
         }
         return folder.resolve("content");

@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The content that comes with the program is in order.
 class InterviewContentTest {
-    private static final InterviewContent CONTENT =
-            InterviewContent.read(ContentRoot.PATH, ContentRoot.CATALOG);
+    private static final InterviewContent CONTENT = InterviewContent.read(ContentRoot.PATH, ContentRoot.CATALOG);
 
     @Test
     void everyFileReadsWithoutAMistake() {
@@ -75,13 +74,9 @@ class InterviewContentTest {
         void everyNameLeadsSomewhere(Company company) {
             var problems = ContentRoot.CATALOG.problems();
             Set<String> topics =
-                    problems.values().stream()
-                            .flatMap(p -> p.topics().stream())
-                            .collect(Collectors.toSet());
+                    problems.values().stream().flatMap(p -> p.topics().stream()).collect(Collectors.toSet());
             Set<String> themes =
-                    CONTENT.questions().themes().stream()
-                            .map(Theme::id)
-                            .collect(Collectors.toSet());
+                    CONTENT.questions().themes().stream().map(Theme::id).collect(Collectors.toSet());
             assertThat(problems.keySet()).containsAll(company.typical().problems());
             assertThat(topics).containsAll(company.typical().topics());
             assertThat(themes).containsAll(company.typical().themes());
@@ -105,23 +100,17 @@ class InterviewContentTest {
                 types.addAll(round.also());
             }
             Map<String, RoundType> byTheme =
-                    CONTENT.questions().themes().stream()
-                            .collect(Collectors.toMap(Theme::id, Theme::round));
-            boolean coding =
-                    types.contains(RoundType.CODING) || types.contains(RoundType.DEBUGGING);
+                    CONTENT.questions().themes().stream().collect(Collectors.toMap(Theme::id, Theme::round));
+            boolean coding = types.contains(RoundType.CODING) || types.contains(RoundType.DEBUGGING);
             assertThat(company.typical().problems().isEmpty()).isEqualTo(!coding);
             assertThat(company.typical().themes())
                     .isNotEmpty()
                     .allSatisfy(theme -> assertThat(types).contains(byTheme.get(theme)));
             assertThat(company.typical().questions())
-                    .allSatisfy(question ->
-                            assertThat(types)
-                                    .contains(
-                                            Objects.requireNonNull(
-                                                            CONTENT.questions()
-                                                                    .questions()
-                                                                    .get(question))
-                                                    .round()));
+                    .allSatisfy(question -> assertThat(types)
+                            .contains(Objects.requireNonNull(
+                                            CONTENT.questions().questions().get(question))
+                                    .round()));
         }
 
         @ParameterizedTest
@@ -149,8 +138,7 @@ class InterviewContentTest {
 
         @Test
         void netflixAsksForCodeReviewsAndProjectsBesidesCoding() {
-            assertThat(types("netflix"))
-                    .contains(RoundType.CODING, RoundType.CODE_REVIEW, RoundType.PROJECT);
+            assertThat(types("netflix")).contains(RoundType.CODING, RoundType.CODE_REVIEW, RoundType.PROJECT);
         }
 
         @Test
@@ -192,12 +180,7 @@ class InterviewContentTest {
             Frame frame = frame(RoundType.CODING);
             assertThat(frame.stages())
                     .extracting(Frame.Stage::minutes)
-                    .containsExactly(
-                            new Span(2, 3),
-                            new Span(5, 7),
-                            new Span(20, 25),
-                            new Span(5, 7),
-                            new Span(2, 3));
+                    .containsExactly(new Span(2, 3), new Span(5, 7), new Span(20, 25), new Span(5, 7), new Span(2, 3));
             assertThat(frame.minutes()).isEqualTo(frame.minutesOfStages());
         }
 
@@ -207,11 +190,7 @@ class InterviewContentTest {
             assertThat(frame.stages())
                     .extracting(Frame.Stage::minutes)
                     .containsExactly(
-                            new Span(5, 7),
-                            new Span(5, 5),
-                            new Span(10, 10),
-                            new Span(20, 25),
-                            new Span(5, 5));
+                            new Span(5, 7), new Span(5, 5), new Span(10, 10), new Span(20, 25), new Span(5, 5));
             assertThat(frame.minutesOfStages().most()).isLessThanOrEqualTo(60);
         }
 
@@ -231,25 +210,18 @@ class InterviewContentTest {
         @Test
         void codingHasFourCriteria() {
             assertThat(CONTENT.rubrics().get(RoundType.CODING))
-                    .satisfies(rubric ->
-                            assertThat(rubric.criteria())
-                                    .extracting(Criterion::id)
-                                    .containsExactly(
-                                            "communication",
-                                            "problem-solving",
-                                            "technical-competency",
-                                            "testing"));
+                    .satisfies(rubric -> assertThat(rubric.criteria())
+                            .extracting(Criterion::id)
+                            .containsExactly("communication", "problem-solving", "technical-competency", "testing"));
         }
 
         @ParameterizedTest
         @EnumSource(RoundType.class)
         void anchorsOfACriterionDiffer(RoundType type) {
             assertThat(CONTENT.rubrics().get(type))
-                    .satisfies(rubric ->
-                            assertThat(rubric.criteria())
-                                    .allSatisfy(criterion ->
-                                            assertThat(criterion.anchors().values())
-                                                    .doesNotHaveDuplicates()));
+                    .satisfies(rubric -> assertThat(rubric.criteria())
+                            .allSatisfy(criterion ->
+                                    assertThat(criterion.anchors().values()).doesNotHaveDuplicates()));
         }
     }
 
@@ -267,17 +239,15 @@ class InterviewContentTest {
             "cross-functional, 3"
         })
         void thereAreEnough(String type, int least) {
-            assertThat(CONTENT.questions().of(RoundType.of(type).orElseThrow()))
-                    .hasSizeGreaterThanOrEqualTo(least);
+            assertThat(CONTENT.questions().of(RoundType.of(type).orElseThrow())).hasSizeGreaterThanOrEqualTo(least);
         }
 
         @Test
         void everyoneHasFollowUpsAndPointsToTouch() {
-            assertThat(CONTENT.questions().questions().values())
-                    .allSatisfy(question -> {
-                        assertThat(question.touches()).hasSizeGreaterThanOrEqualTo(3);
-                        assertThat(question.followUps()).hasSizeGreaterThanOrEqualTo(2);
-                    });
+            assertThat(CONTENT.questions().questions().values()).allSatisfy(question -> {
+                assertThat(question.touches()).hasSizeGreaterThanOrEqualTo(3);
+                assertThat(question.followUps()).hasSizeGreaterThanOrEqualTo(2);
+            });
         }
 
         @Test
@@ -299,16 +269,14 @@ class InterviewContentTest {
         @MethodSource("reviews")
         void codeToReviewCompiles(Question question) throws IOException {
             var told = new DiagnosticCollector<JavaFileObject>();
-            var task =
-                    (JavacTask)
-                            ToolProvider.getSystemJavaCompiler()
-                                    .getTask(
-                                            null,
-                                            null,
-                                            told,
-                                            List.of("-proc:none"),
-                                            null,
-                                            List.of(new Source(question.code().orElseThrow())));
+            var task = (JavacTask) ToolProvider.getSystemJavaCompiler()
+                    .getTask(
+                            null,
+                            null,
+                            told,
+                            List.of("-proc:none"),
+                            null,
+                            List.of(new Source(question.code().orElseThrow())));
             task.analyze();
             assertThat(told.getDiagnostics())
                     .filteredOn(d -> d.getKind() == Diagnostic.Kind.ERROR)
@@ -333,12 +301,7 @@ class InterviewContentTest {
         @Test
         void breathingIsFourTimesFour() {
             var breathing = CONTENT.day().orElseThrow().breathing();
-            assertThat(
-                            List.of(
-                                    breathing.in(),
-                                    breathing.hold(),
-                                    breathing.out(),
-                                    breathing.holdEmpty()))
+            assertThat(List.of(breathing.in(), breathing.hold(), breathing.out(), breathing.holdEmpty()))
                     .containsOnly(4);
             assertThat(breathing.rounds()).isEqualTo(5);
         }

@@ -25,7 +25,9 @@ class InterviewMistakesTest {
     private static final String ACME = "companies/acme.yaml";
     private static final String DOMAIN = "interview/questions/domain.yaml";
 
-    @TempDir Path content;
+    @TempDir
+    Path content;
+
     private WrittenInterview written;
 
     @BeforeEach
@@ -34,12 +36,10 @@ class InterviewMistakesTest {
     }
 
     private void assertMistake(String beginning, String... parts) {
-        assertThat(written.mistakes())
-                .singleElement()
-                .satisfies(mistake -> {
-                    assertThat(mistake).startsWith(beginning);
-                    assertThat(mistake).contains(parts);
-                });
+        assertThat(written.mistakes()).singleElement().satisfies(mistake -> {
+            assertThat(mistake).startsWith(beginning);
+            assertThat(mistake).contains(parts);
+        });
     }
 
     @Test
@@ -48,9 +48,7 @@ class InterviewMistakesTest {
         assertThat(read.diagnostics()).isEmpty();
         Company acme = read.company(new Slug("acme")).orElseThrow();
         assertThat(acme.rounds()).extracting(Round::minutes).containsExactly(45, 60, 60);
-        assertThat(acme.rounds())
-                .extracting(Round::name)
-                .containsExactly("Coding", "Behavioral", "Behavioral");
+        assertThat(acme.rounds()).extracting(Round::name).containsExactly("Coding", "Behavioral", "Behavioral");
         assertThat(acme.rounds()).extracting(Round::questions).containsExactly(1, 3, 3);
         assertThat(acme.rounds().getFirst().difficulties())
                 .containsExactlyInAnyOrder(Difficulty.EASY, Difficulty.MEDIUM);
@@ -99,8 +97,7 @@ class InterviewMistakesTest {
             "themes: [storage], themes: [storages], 22, 'theme ''storages''', storage",
             "questions: [b-trees], questions: [b-tree], 23, 'question ''b-tree''', b-trees"
         })
-        void nameThatLeadsNowhereIsToldAndTheCompanyStays(
-                String from, String to, int line, String what, String near) {
+        void nameThatLeadsNowhereIsToldAndTheCompanyStays(String from, String to, int line, String what, String near) {
             written.replace(ACME, from, to);
             assertMistake("companies/acme.yaml:" + line + ": ", what, "did you mean " + near + "?");
             assertThat(written.read().companies()).containsKey(new Slug("acme"));
@@ -108,9 +105,8 @@ class InterviewMistakesTest {
 
         @Test
         void withoutAnyProblemNoneIsMissed() {
-            assertThat(
-                            written.read(new Catalog(new TreeMap<>(), Guide.NONE, List.of()))
-                                    .diagnostics())
+            assertThat(written.read(new Catalog(new TreeMap<>(), Guide.NONE, List.of()))
+                            .diagnostics())
                     .isEmpty();
         }
 
@@ -144,46 +140,37 @@ class InterviewMistakesTest {
         void unknownThemeSuggestsTheNearest() {
             written.replace(DOMAIN, "theme: storage", "theme: storag");
             assertThat(written.mistakes())
-                    .anySatisfy(m ->
-                            assertThat(m)
-                                    .startsWith(DOMAIN + ":8: there is no theme 'storag'")
-                                    .contains("did you mean storage?"));
+                    .anySatisfy(m -> assertThat(m)
+                            .startsWith(DOMAIN + ":8: there is no theme 'storag'")
+                            .contains("did you mean storage?"));
         }
 
         @Test
         void themeWithoutQuestionIsRefused() {
             written.replace(DOMAIN, "questions:", "  - {id: caching, label: Caching}\nquestions:");
             assertThat(written.mistakes())
-                    .anySatisfy(m ->
-                            assertThat(m)
-                                    .startsWith(DOMAIN + ":5: no question has the theme caching"));
+                    .anySatisfy(m -> assertThat(m).startsWith(DOMAIN + ":5: no question has the theme caching"));
         }
 
         @Test
         void themeThatAnotherFileHasIsRefused() {
             written.replace("interview/questions/code-review.yaml", "id: java", "id: storage");
             assertThat(written.mistakes())
-                    .anySatisfy(m ->
-                            assertThat(m).startsWith(DOMAIN + ":2: 'storage' is already used at"));
+                    .anySatisfy(m -> assertThat(m).startsWith(DOMAIN + ":2: 'storage' is already used at"));
         }
 
         @Test
         void levelThatIsLeftOutIsMissed() {
             written.replace(DOMAIN, ", staff: high", "");
             assertThat(written.mistakes())
-                    .anySatisfy(
-                            m -> assertThat(m).contains("staff is missing: write staff: medium"));
+                    .anySatisfy(m -> assertThat(m).contains("staff is missing: write staff: medium"));
         }
 
         @Test
         void slugThatAnotherFileHasIsRefused() {
-            written.replace(
-                    "interview/questions/code-review.yaml", "slug: a-class", "slug: b-trees");
+            written.replace("interview/questions/code-review.yaml", "slug: a-class", "slug: b-trees");
             assertThat(written.mistakes())
-                    .anySatisfy(m ->
-                            assertThat(m)
-                                    .startsWith(DOMAIN)
-                                    .contains("'b-trees' is already used at"));
+                    .anySatisfy(m -> assertThat(m).startsWith(DOMAIN).contains("'b-trees' is already used at"));
         }
 
         @Test
@@ -196,15 +183,13 @@ class InterviewMistakesTest {
         @ValueSource(strings = {"coding.yaml", "debugging.yaml", "domains.yaml", "notes.txt"})
         void fileOfNoTypeThatAsksIsRefused(String name) {
             written.write("interview/questions/" + name, "x");
-            assertMistake(
-                    "interview/questions/" + name + ": ", "is not named after a type of round");
+            assertMistake("interview/questions/" + name + ": ", "is not named after a type of round");
         }
 
         @Test
         void brokenFileTakesOnlyItsOwnQuestionsAway() {
             written.write(DOMAIN, "themes: 3");
-            assertThat(written.read().questions().questions())
-                    .containsOnlyKeys(new Slug("a-class"));
+            assertThat(written.read().questions().questions()).containsOnlyKeys(new Slug("a-class"));
         }
     }
 
@@ -227,10 +212,9 @@ class InterviewMistakesTest {
         void mistakeIsNamedAtItsLine(String file, String from, String to, int line, String part) {
             written.replace("interview/" + file, from, to);
             assertThat(written.mistakes())
-                    .anySatisfy(m ->
-                            assertThat(m)
-                                    .startsWith("interview/" + file + ":" + line + ": ")
-                                    .contains(part));
+                    .anySatisfy(m -> assertThat(m)
+                            .startsWith("interview/" + file + ":" + line + ": ")
+                            .contains(part));
         }
 
         @Test
@@ -256,8 +240,7 @@ class InterviewMistakesTest {
 
         @Test
         void contentWithoutBothFoldersIsToldAndEmpty() {
-            InterviewContent read =
-                    InterviewContent.read(content.resolve("nowhere"), ContentRoot.CATALOG);
+            InterviewContent read = InterviewContent.read(content.resolve("nowhere"), ContentRoot.CATALOG);
             assertThat(read.companies()).isEmpty();
             assertThat(read.diagnostics())
                     .extracting(d -> d.file().toString())

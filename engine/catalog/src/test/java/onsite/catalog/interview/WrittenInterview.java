@@ -11,10 +11,9 @@ import onsite.catalog.Diagnostic;
 
 /// Companies and an interview on disk that are in order until a test changes them.
 final class WrittenInterview {
-    private static final Map<String, String> RIGHT =
-            Map.of(
-                    "companies/acme.yaml",
-                    """
+    private static final Map<String, String> RIGHT = Map.of(
+            "companies/acme.yaml",
+            """
                     name: Acme
                     focus:
                       - {name: Care, meaning: for details}
@@ -39,8 +38,8 @@ final class WrittenInterview {
                       themes: [storage]
                       questions: [b-trees]
                     """,
-                    "companies/globex.yaml",
-                    """
+            "companies/globex.yaml",
+            """
                     name: Globex
                     focus: [{name: Speed, meaning: in all things}]
                     style: [Fast]
@@ -48,8 +47,8 @@ final class WrittenInterview {
                     rounds: [{phase: onsite, type: design, minutes: 60, lookedFor: [Numbers]}]
                     tips: [Hurry]
                     """,
-                    "interview/frame.yaml",
-                    """
+            "interview/frame.yaml",
+            """
                     frames:
                       - round: coding
                         name: Coding
@@ -61,8 +60,8 @@ final class WrittenInterview {
                             says: [Hello]
                             lookedFor: [Something]
                     """,
-                    "interview/rubric.yaml",
-                    """
+            "interview/rubric.yaml",
+            """
                     rubrics:
                       - round: coding
                         criteria:
@@ -71,8 +70,8 @@ final class WrittenInterview {
                             question: Was it tested?
                             anchors: {strong-no: never, no: hardly, yes: well, strong-yes: wholly}
                     """,
-                    "interview/process.yaml",
-                    """
+            "interview/process.yaml",
+            """
                     weeks: [6, 8]
                     stages:
                       - id: screen
@@ -84,16 +83,16 @@ final class WrittenInterview {
                       - {stage: screen, name: Passed, count: 5}
                     notes: [Patience]
                     """,
-                    "interview/day.yaml",
-                    """
+            "interview/day.yaml",
+            """
                     lists:
                       - {id: morning, name: Morning, dos: [Eat]}
                     breathing: {in: 4, hold: 4, out: 4, holdEmpty: 4, rounds: 5}
                     reframes: [{thought: Bad, kinder: Better}]
                     wins: [A bug]
                     """,
-                    "interview/questions/domain.yaml",
-                    """
+            "interview/questions/domain.yaml",
+            """
                     themes:
                       - id: storage
                         label: Storage
@@ -106,8 +105,8 @@ final class WrittenInterview {
                         asks: What is a B-tree?
                         touches: [Pages]
                     """,
-                    "interview/questions/code-review.yaml",
-                    """
+            "interview/questions/code-review.yaml",
+            """
                     themes: [{id: java, label: Java}]
                     questions:
                       - slug: a-class

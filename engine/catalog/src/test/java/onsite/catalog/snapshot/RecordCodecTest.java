@@ -64,28 +64,25 @@ class RecordCodecTest {
 
     private record Odd(StringBuilder builder) {}
 
-    private static final Everything EVERYTHING =
-            new Everything(
-                    -3,
-                    1L << 40,
-                    0.1,
-                    true,
-                    "zwölf 木 \0 \uD83D\uDE00",
-                    Path.of("/a/b c"),
-                    Duration.ofMillis(1500),
-                    Optional.of(Sign.MINUS),
-                    List.of(List.of(), List.of(1, 2)),
-                    Set.of("x"),
-                    new TreeSet<>(List.of("b", "a")),
-                    Map.of(Sign.PLUS, Optional.empty(), Sign.MINUS, Optional.of("m")),
-                    new TreeMap<>(
-                            Map.of(
-                                    "t",
-                                    new Tree.Fork(
-                                            new Tree.Leaf(1),
-                                            new Tree.Fork(
-                                                    Tree.Nothing.HERE, new Tree.Leaf(2), Sign.PLUS),
-                                            Sign.MINUS))));
+    private static final Everything EVERYTHING = new Everything(
+            -3,
+            1L << 40,
+            0.1,
+            true,
+            "zwölf 木 \0 \uD83D\uDE00",
+            Path.of("/a/b c"),
+            Duration.ofMillis(1500),
+            Optional.of(Sign.MINUS),
+            List.of(List.of(), List.of(1, 2)),
+            Set.of("x"),
+            new TreeSet<>(List.of("b", "a")),
+            Map.of(Sign.PLUS, Optional.empty(), Sign.MINUS, Optional.of("m")),
+            new TreeMap<>(Map.of(
+                    "t",
+                    new Tree.Fork(
+                            new Tree.Leaf(1),
+                            new Tree.Fork(Tree.Nothing.HERE, new Tree.Leaf(2), Sign.PLUS),
+                            Sign.MINUS))));
 
     @Test
     void everyKindOfValueComesBack() throws IOException {

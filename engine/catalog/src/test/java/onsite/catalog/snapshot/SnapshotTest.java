@@ -16,10 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotTest {
-    private static final Path CONTENT = Path.of("../../content").toAbsolutePath().normalize();
+    private static final Path CONTENT =
+            Path.of("../../content").toAbsolutePath().normalize();
     private static final FileTime LONG_AGO = FileTime.fromMillis(1_700_000_000_000L);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Path content;
     private Path file;
 
@@ -34,9 +37,8 @@ class SnapshotTest {
 
     @Test
     void whatIsKeptIsWhatWasRead() throws IOException {
-        Content read =
-                Content.read(CONTENT)
-                        .in(new Snapshot(file, FolderState.of(CONTENT).orElseThrow().digest()));
+        Content read = Content.read(CONTENT)
+                .in(new Snapshot(file, FolderState.of(CONTENT).orElseThrow().digest()));
 
         assertThat(Snapshot.read(CONTENT, file)).isEqualTo(read);
         assertThat(file).exists();
@@ -82,13 +84,11 @@ class SnapshotTest {
         assertThat(broken.diagnostics()).isNotEmpty();
 
         settle();
-        Content kept =
-                broken.in(new Snapshot(file, FolderState.of(content).orElseThrow().digest()));
+        Content kept = broken.in(
+                new Snapshot(file, FolderState.of(content).orElseThrow().digest()));
         assertThat(Snapshot.read(content, file)).isEqualTo(kept);
         assertThat(Snapshot.read(content, file)).isEqualTo(kept);
-        copy(
-                CONTENT.resolve("problems/two-sum/editorial.md"),
-                content.resolve("problems/two-sum/editorial.md"));
+        copy(CONTENT.resolve("problems/two-sum/editorial.md"), content.resolve("problems/two-sum/editorial.md"));
         assertThat(Snapshot.read(content, file).catalog().problems()).hasSize(1);
     }
 
@@ -127,8 +127,7 @@ class SnapshotTest {
     @Test
     void whatHasJustBeenWrittenIsNotKept() throws IOException {
         Files.setLastModifiedTime(
-                content.resolve("problems/two-sum/statement.md"),
-                FileTime.fromMillis(System.currentTimeMillis()));
+                content.resolve("problems/two-sum/statement.md"), FileTime.fromMillis(System.currentTimeMillis()));
 
         Snapshot.read(content, file);
 

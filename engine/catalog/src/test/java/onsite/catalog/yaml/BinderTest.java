@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// A format that only this test has: what it takes to add one.
 class BinderTest {
-    private static final String RIGHT =
-            """
+    private static final String RIGHT = """
             slug: full-disk
             name: Full disk
             minutes: 20
@@ -58,40 +57,30 @@ class BinderTest {
                 .key("isTimed", "timed")
                 .usual("isTimed", true)
                 .range("minutes", 5, 120)
-                .check(
-                        Drill.class,
-                        (drill, at) -> {
-                            List<String> ids = drill.steps().stream().map(Step::id).toList();
-                            for (Step step : drill.steps()) {
-                                at.requireKnown(
-                                        step, "after", step.after().stream().toList(), ids, "step");
-                            }
-                        })
+                .check(Drill.class, (drill, at) -> {
+                    List<String> ids = drill.steps().stream().map(Step::id).toList();
+                    for (Step step : drill.steps()) {
+                        at.requireKnown(step, "after", step.after().stream().toList(), ids, "step");
+                    }
+                })
                 .read(text, Drill.class);
     }
 
     @Test
     void recordHoldsWhatTheFileSays() {
         assertThat(read(RIGHT))
-                .contains(
-                        new Drill(
-                                new Slug("full-disk"),
-                                "Full disk",
-                                20,
-                                new Span(1, 2),
-                                Set.of(Difficulty.EASY, Difficulty.HARD),
-                                Map.of(
-                                        Difficulty.EASY,
-                                        1,
-                                        Difficulty.MEDIUM,
-                                        2,
-                                        Difficulty.HARD,
-                                        3),
-                                Optional.empty(),
-                                true,
-                                List.of(
-                                        new Step("look", "df -h\n  /var", Optional.empty()),
-                                        new Step("clean", "rm", Optional.of("look")))));
+                .contains(new Drill(
+                        new Slug("full-disk"),
+                        "Full disk",
+                        20,
+                        new Span(1, 2),
+                        Set.of(Difficulty.EASY, Difficulty.HARD),
+                        Map.of(Difficulty.EASY, 1, Difficulty.MEDIUM, 2, Difficulty.HARD, 3),
+                        Optional.empty(),
+                        true,
+                        List.of(
+                                new Step("look", "df -h\n  /var", Optional.empty()),
+                                new Step("clean", "rm", Optional.of("look")))));
         assertThat(mistakes).isEmpty();
     }
 
@@ -125,9 +114,8 @@ class BinderTest {
     void emptyFileSaysWhichKeysItNeeds() {
         assertThat(read("# later\n")).isEmpty();
         assertThat(mistakes)
-                .containsExactly(
-                        "0: the file is empty: write {slug: …, name: …, minutes: …, players: …,"
-                                + " levels: …, points: …, steps: …}");
+                .containsExactly("0: the file is empty: write {slug: …, name: …, minutes: …, players: …,"
+                        + " levels: …, points: …, steps: …}");
     }
 
     @Test
@@ -140,9 +128,7 @@ class BinderTest {
 
     @Test
     void lenientFileMayHaveEmptyKeysAndASingleValueInsteadOfAList() {
-        var binder =
-                new Binder((line, sentence) -> mistakes.add(line + ": " + sentence))
-                        .lenient("a trip");
+        var binder = new Binder((line, sentence) -> mistakes.add(line + ": " + sentence)).lenient("a trip");
 
         assertThat(binder.read("to: Rome\nstops: Bern\nhint:", Trip.class))
                 .contains(new Trip("Rome", List.of("Bern"), Optional.empty()));
@@ -151,7 +137,6 @@ class BinderTest {
         assertThat(binder.read("to:\nstop: Bern\nstops: Bern", Trip.class)).isEmpty();
         assertThat(mistakes)
                 .containsExactly(
-                        "2: 'stop' is not a key of a trip: did you mean stops?",
-                        "1: to is missing: write to: …");
+                        "2: 'stop' is not a key of a trip: did you mean stops?", "1: to is missing: write to: …");
     }
 }

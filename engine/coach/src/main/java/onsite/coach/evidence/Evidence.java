@@ -23,8 +23,7 @@ public record Evidence(
 
     public Evidence {
         if (submissions < 1 || hints < 0) {
-            throw new IllegalArgumentException(
-                    submissions + " submissions and " + hints + " hints");
+            throw new IllegalArgumentException(submissions + " submissions and " + hints + " hints");
         }
         if (!expected.isPositive() || spent.filter(Duration::isNegative).isPresent()) {
             throw new IllegalArgumentException("spent " + spent + " of " + expected);

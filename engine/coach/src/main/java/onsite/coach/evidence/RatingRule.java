@@ -11,7 +11,7 @@ import onsite.coach.memory.Rating;
 /// | rating | when |
 /// |---|---|
 /// | Again | not solved, or solved with the editorial open, or with three hints or more |
-/// | Hard | solved with a hint, or in more than one and a half of the expected time, or after more than two submissions, or with a wrong complexity |
+/// | Hard | solved with a hint, in over 1.5 times the expected time, after 3+ submissions, or with a wrong complexity |
 /// | Easy | solved at the first submission without hints in half the expected time, and the complexity not wrong |
 /// | Good | solved otherwise |
 public final class RatingRule {
@@ -26,32 +26,26 @@ public final class RatingRule {
         return again(evidence)
                 .or(() -> hard(evidence))
                 .or(() -> easy(evidence))
-                .orElseGet(() ->
-                        rated(
-                                Rating.GOOD,
-                                "Good: you solved it without hints"
-                                        + evidence.spent()
-                                                .map(time -> " in " + minutes(time, evidence))
-                                                .orElse("")
-                                        + "."));
+                .orElseGet(() -> rated(
+                        Rating.GOOD,
+                        "Good: you solved it without hints"
+                                + evidence.spent()
+                                        .map(time -> " in " + minutes(time, evidence))
+                                        .orElse("")
+                                + "."));
     }
 
     private static Optional<RatedAttempt> again(Evidence evidence) {
         if (!evidence.accepted()) {
-            return Optional.of(
-                    rated(
-                            Rating.AGAIN,
-                            "Again: you haven't solved it after "
-                                    + counted(evidence.submissions(), "submission")
-                                    + "."));
+            return Optional.of(rated(
+                    Rating.AGAIN,
+                    "Again: you haven't solved it after " + counted(evidence.submissions(), "submission") + "."));
         }
         if (evidence.editorialOpened()) {
-            return Optional.of(
-                    rated(Rating.AGAIN, "Again: you read the editorial before solving it."));
+            return Optional.of(rated(Rating.AGAIN, "Again: you read the editorial before solving it."));
         }
         if (evidence.hints() >= HINTS_THAT_TELL_ALL) {
-            return Optional.of(
-                    rated(Rating.AGAIN, "Again: you needed " + evidence.hints() + " hints."));
+            return Optional.of(rated(Rating.AGAIN, "Again: you needed " + evidence.hints() + " hints."));
         }
         return Optional.empty();
     }
@@ -82,14 +76,13 @@ public final class RatingRule {
     private static Optional<RatedAttempt> easy(Evidence evidence) {
         boolean quick = evidence.pace().filter(pace -> pace <= QUICK).isPresent();
         return quick && evidence.submissions() == 1
-                ? Optional.of(
-                        rated(
-                                Rating.EASY,
-                                "Easy: you solved it on the first try in "
-                                        + evidence.spent()
-                                                .map(time -> minutes(time, evidence))
-                                                .orElseThrow()
-                                        + "."))
+                ? Optional.of(rated(
+                        Rating.EASY,
+                        "Easy: you solved it on the first try in "
+                                + evidence.spent()
+                                        .map(time -> minutes(time, evidence))
+                                        .orElseThrow()
+                                + "."))
                 : Optional.empty();
     }
 

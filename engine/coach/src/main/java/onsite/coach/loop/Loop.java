@@ -13,11 +13,10 @@ import onsite.exercise.interview.Round;
 public record Loop(String id, String name, Map<Discipline, Integer> rounds) {
 
     /// What large companies have in common: two rounds of coding, one of design, one of behavior.
-    public static final Loop TYPICAL =
-            new Loop(
-                    "typical",
-                    "a typical company",
-                    Map.of(Discipline.CODING, 2, Discipline.DESIGN, 1, Discipline.BEHAVIORAL, 1));
+    public static final Loop TYPICAL = new Loop(
+            "typical",
+            "a typical company",
+            Map.of(Discipline.CODING, 2, Discipline.DESIGN, 1, Discipline.BEHAVIORAL, 1));
 
     public Loop {
         rounds = Map.copyOf(rounds);
@@ -29,8 +28,9 @@ public record Loop(String id, String name, Map<Discipline, Integer> rounds) {
     /// The rounds that a company has for every role, its phone screen included.
     public static Loop of(Company company) {
         Map<Discipline, Integer> rounds = new EnumMap<>(Discipline.class);
-        List<Round> forAll =
-                company.rounds().stream().filter(round -> round.onlyFor().isEmpty()).toList();
+        List<Round> forAll = company.rounds().stream()
+                .filter(round -> round.onlyFor().isEmpty())
+                .toList();
         for (Round round : forAll.isEmpty() ? company.rounds() : forAll) {
             rounds.merge(Discipline.of(round.type()), 1, Integer::sum);
         }

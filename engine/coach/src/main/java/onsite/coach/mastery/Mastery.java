@@ -27,16 +27,13 @@ public final class Mastery {
 
     /// @param topics that there are, practiced or not
     public static SortedMap<String, TopicMastery> of(
-            Collection<PracticedExercise> practiced,
-            Collection<String> topics,
-            Scheduler scheduler,
-            Instant now) {
+            Collection<PracticedExercise> practiced, Collection<String> topics, Scheduler scheduler, Instant now) {
         Map<String, List<PracticedExercise>> byTopic = new HashMap<>();
         for (PracticedExercise each : practiced) {
             each.exercise()
                     .topics()
-                    .forEach(topic ->
-                            byTopic.computeIfAbsent(topic, t -> new ArrayList<>()).add(each));
+                    .forEach(topic -> byTopic.computeIfAbsent(topic, t -> new ArrayList<>())
+                            .add(each));
         }
         topics.forEach(topic -> byTopic.putIfAbsent(topic, List.of()));
         SortedMap<String, TopicMastery> mastery = new TreeMap<>();
@@ -44,8 +41,7 @@ public final class Mastery {
         return mastery;
     }
 
-    private static TopicMastery topic(
-            List<PracticedExercise> exercises, Scheduler scheduler, Instant now) {
+    private static TopicMastery topic(List<PracticedExercise> exercises, Scheduler scheduler, Instant now) {
         Beta belief = PRIOR;
         Beta refreshed = PRIOR;
         Map<ExerciseId, Double> recalls = new HashMap<>();
@@ -54,19 +50,14 @@ public final class Mastery {
             double quality = PracticedExercise.quality(exercise.last());
             recalls.put(exercise.exercise().id(), recall);
             belief = belief.and(quality * recall, exercise.weight());
-            refreshed =
-                    refreshed.and(recall < FADING ? quality : quality * recall, exercise.weight());
+            refreshed = refreshed.and(recall < FADING ? quality : quality * recall, exercise.weight());
         }
-        List<ExerciseId> fading =
-                recalls.entrySet().stream()
-                        .filter(entry -> entry.getValue() < FADING)
-                        .sorted(
-                                Map.Entry.<ExerciseId, Double>comparingByValue()
-                                        .thenComparing(
-                                                Map.Entry.comparingByKey(
-                                                        Comparator.naturalOrder())))
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<ExerciseId> fading = recalls.entrySet().stream()
+                .filter(entry -> entry.getValue() < FADING)
+                .sorted(Map.Entry.<ExerciseId, Double>comparingByValue()
+                        .thenComparing(Map.Entry.comparingByKey(Comparator.naturalOrder())))
+                .map(Map.Entry::getKey)
+                .toList();
         return new TopicMastery(belief, refreshed, exercises.size(), fading);
     }
 }

@@ -41,8 +41,7 @@ public final class MemoryModel {
     /// The memory that a first review leaves.
     public MemoryState first(Rating rating) {
         return new MemoryState(
-                Math.max(w[rating.number() - 1], STABILITY_MIN),
-                clampDifficulty(firstDifficulty(rating)));
+                Math.max(w[rating.number() - 1], STABILITY_MIN), clampDifficulty(firstDifficulty(rating)));
     }
 
     /// The memory that another review leaves.
@@ -56,10 +55,9 @@ public final class MemoryModel {
             after = sameDayStability(stability, rating);
         } else {
             double recall = retrievability(stability, (double) days);
-            after =
-                    rating.recalled()
-                            ? recallStability(difficulty, stability, recall, rating)
-                            : forgetStability(difficulty, stability, recall);
+            after = rating.recalled()
+                    ? recallStability(difficulty, stability, recall, rating)
+                    : forgetStability(difficulty, stability, recall);
         }
         return new MemoryState(Math.max(after, STABILITY_MIN), nextDifficulty(difficulty, rating));
     }
@@ -94,18 +92,16 @@ public final class MemoryModel {
     /// w11 · D^−w12 · ((S + 1)^w13 − 1) · e^(w14 · (1 − R)), and never more than S / e^(w17 · w18):
     /// to forget never strengthens.
     double forgetStability(double difficulty, double stability, double recall) {
-        double forgotten =
-                w[11]
-                        * Math.pow(difficulty, -w[12])
-                        * (Math.pow(stability + 1, w[13]) - 1)
-                        * Math.exp(w[14] * (1 - recall));
+        double forgotten = w[11]
+                * Math.pow(difficulty, -w[12])
+                * (Math.pow(stability + 1, w[13]) - 1)
+                * Math.exp(w[14] * (1 - recall));
         return Math.min(forgotten, stability / Math.exp(w[17] * w[18]));
     }
 
     /// S · e^(w17 · (G − 3 + w18)) · S^−w19; a success on the same day never weakens.
     double sameDayStability(double stability, Rating rating) {
-        double increase =
-                Math.exp(w[17] * (rating.number() - 3 + w[18])) * Math.pow(stability, -w[19]);
+        double increase = Math.exp(w[17] * (rating.number() - 3 + w[18])) * Math.pow(stability, -w[19]);
         return stability * (rating.recalled() ? Math.max(increase, 1) : increase);
     }
 

@@ -9,10 +9,8 @@ public record MemoryState(double stability, double difficulty) {
         if (!(stability >= MemoryModel.STABILITY_MIN && stability < Double.POSITIVE_INFINITY)) {
             throw new IllegalArgumentException("a stability of " + stability + " days");
         }
-        if (!(difficulty >= MemoryModel.DIFFICULTY_MIN
-                && difficulty <= MemoryModel.DIFFICULTY_MAX)) {
-            throw new IllegalArgumentException(
-                    "a difficulty of " + difficulty + ": it lies between 1 and 10");
+        if (!(difficulty >= MemoryModel.DIFFICULTY_MIN && difficulty <= MemoryModel.DIFFICULTY_MAX)) {
+            throw new IllegalArgumentException("a difficulty of " + difficulty + ": it lies between 1 and 10");
         }
     }
 }

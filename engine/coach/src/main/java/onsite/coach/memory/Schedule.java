@@ -18,13 +18,12 @@ public record Schedule(
         int maximumIntervalDays) {
 
     /// As FSRS-6 was published: steps of 1 and 10 minutes, 10 after a failure, 90 %.
-    public static final Schedule DEFAULT =
-            new Schedule(
-                    Weights.DEFAULT,
-                    0.9,
-                    List.of(Duration.ofMinutes(1), Duration.ofMinutes(10)),
-                    List.of(Duration.ofMinutes(10)),
-                    36_500);
+    public static final Schedule DEFAULT = new Schedule(
+            Weights.DEFAULT,
+            0.9,
+            List.of(Duration.ofMinutes(1), Duration.ofMinutes(10)),
+            List.of(Duration.ofMinutes(10)),
+            36_500);
 
     public Schedule {
         if (!(desiredRetention > 0 && desiredRetention < 1)) {
@@ -32,8 +31,7 @@ public record Schedule(
                     "a desired retention of " + desiredRetention + ": it lies between 0 and 1");
         }
         if (maximumIntervalDays < 1) {
-            throw new IllegalArgumentException(
-                    "a maximum interval of " + maximumIntervalDays + " days");
+            throw new IllegalArgumentException("a maximum interval of " + maximumIntervalDays + " days");
         }
         learningSteps = List.copyOf(learningSteps);
         relearningSteps = List.copyOf(relearningSteps);

@@ -23,9 +23,7 @@ public final class Scheduler {
 
     /// The chance that it is recalled at an instant. What was never reviewed is not recalled: 0.
     public double retrievability(Optional<Memory> memory, Instant at) {
-        return memory.map(known ->
-                        model.retrievability(
-                                known.state().stability(), (double) known.daysSince(at)))
+        return memory.map(known -> model.retrievability(known.state().stability(), (double) known.daysSince(at)))
                 .orElse(0.0);
     }
 
@@ -55,13 +53,7 @@ public final class Scheduler {
         };
     }
 
-    private Memory inSteps(
-            MemoryState state,
-            Phase phase,
-            List<Duration> steps,
-            int step,
-            Rating rating,
-            Instant at) {
+    private Memory inSteps(MemoryState state, Phase phase, List<Duration> steps, int step, Rating rating, Instant at) {
         // The memory may come from a schedule with more steps than this one has.
         boolean pastSteps = step >= steps.size() && rating.recalled();
         if (steps.isEmpty() || pastSteps) {
@@ -71,9 +63,7 @@ public final class Scheduler {
             case AGAIN -> waiting(state, phase, 0, steps.getFirst(), at);
             case HARD -> waiting(state, phase, step, hardWait(steps, step), at);
             case GOOD ->
-                    step + 1 == steps.size()
-                            ? inDays(state, at)
-                            : waiting(state, phase, step + 1, steps.get(step + 1), at);
+                step + 1 == steps.size() ? inDays(state, at) : waiting(state, phase, step + 1, steps.get(step + 1), at);
             case EASY -> inDays(state, at);
         };
     }
@@ -89,8 +79,7 @@ public final class Scheduler {
                 : steps.getFirst().plus(steps.get(1)).dividedBy(2);
     }
 
-    private static Memory waiting(
-            MemoryState state, Phase phase, int step, Duration wait, Instant at) {
+    private static Memory waiting(MemoryState state, Phase phase, int step, Duration wait, Instant at) {
         return new Memory(state, phase, step, at, at.plus(wait));
     }
 

@@ -12,10 +12,7 @@ import onsite.exercise.Growth;
 /// What an interviewer can tell from the words of an approach. It can't tell whether the approach
 /// works, only whether there is one: it names a technique or a step.
 public record ApproachWords(String text) {
-    private static final Pattern TECHNIQUE =
-            Pattern.compile(
-                    "\\b(?:"
-                            + """
+    private static final Pattern TECHNIQUE = Pattern.compile("\\b(?:" + """
                             array|single pass|one pass|brute.?force|(?:every|each|all) pair|loop|iterat|simulat
                             hash ?(?:map|table|set)?|map\\b|dict|a set\\b|set of|counter|frequenc|seen|look ?up
                             (?:two )?pointer|both ends|left and right|fast and slow|slow and fast
@@ -33,32 +30,24 @@ public record ApproachWords(String text) {
                             keep (?:the|a|two|three|track)|track|add up|append|remove|replace|swap|skip|split
                             reverse|rotate|transpose|divide|subtract|multiply|generate|build|count|so far
                             for (?:each|every)\
-                            """
-                                    .replace('\n', '|')
-                            + ")\\w*");
+                            """.replace('\n', '|') + ")\\w*");
     private static final Pattern WORD = Pattern.compile("\\p{L}+");
     private static final Pattern STEM = Pattern.compile("\\b[a-z]{4}");
     private static final Pattern BIG_O = Pattern.compile("\\bo\\(([^)]*)\\)");
-    private static final Pattern PAIRS =
-            Pattern.compile("nested (?:for )?loop|two (?:for )?loops|(?:every|all) pair");
-    private static final Pattern SORTING =
-            Pattern.compile("\\bsort (?:the|it|them|by|all|first)\\b");
+    private static final Pattern PAIRS = Pattern.compile("nested (?:for )?loop|two (?:for )?loops|(?:every|all) pair");
+    private static final Pattern SORTING = Pattern.compile("\\bsort (?:the|it|them|by|all|first)\\b");
 
     /// People who name a slow approach often go on to reject it, or to improve it.
     private static final Pattern MORE =
-            Pattern.compile(
-                    "\\b(?:instead|better|but|avoid|rather|without|would|could|not?|don.t|faster"
-                            + "|bucket|counting|radix|topological|each|map|hash|pointers?)");
+            Pattern.compile("\\b(?:instead|better|but|avoid|rather|without|would|could|not?|don.t|faster"
+                    + "|bucket|counting|radix|topological|each|map|hash|pointers?)");
 
     /// Prefixes of words that people use to talk about code, but editorials don't.
-    private static final Set<String> CASUAL =
-            new ApproachWords(
-                            """
+    private static final Set<String> CASUAL = new ApproachWords("""
                             basically gonna wanna kinda yeah okay stuff chuck stash toss dump grab shove
                             thru utilize vals nums elems curr prev temp func honestly obviously probably
                             maybe guess think idea pretty really actually hopefully anyway alright sorry
-                            """)
-                    .stems();
+                            """).stems();
 
     private static final int LIST_MIN = 4;
     private static final int FOREIGN_MIN = 4;
@@ -79,7 +68,8 @@ public record ApproachWords(String text) {
     /// Whether it only strings techniques together, without saying what to do with them.
     public boolean isList() {
         long named = TECHNIQUE.matcher(text).results().count();
-        long others = WORD.matcher(TECHNIQUE.matcher(text).replaceAll(" ")).results().count();
+        long others =
+                WORD.matcher(TECHNIQUE.matcher(text).replaceAll(" ")).results().count();
         return techniques().size() >= LIST_MIN && 2 * others < named;
     }
 
@@ -96,10 +86,9 @@ public record ApproachWords(String text) {
     /// @param known the [#stems] of texts about many problems
     public boolean isOffTopic(Set<String> known) {
         Set<String> own = stems();
-        long foreign =
-                own.stream()
-                        .filter(stem -> !known.contains(stem) && !CASUAL.contains(stem))
-                        .count();
+        long foreign = own.stream()
+                .filter(stem -> !known.contains(stem) && !CASUAL.contains(stem))
+                .count();
         return foreign >= FOREIGN_MIN && 4 * foreign > own.size();
     }
 
@@ -115,10 +104,16 @@ public record ApproachWords(String text) {
         }
         return PAIRS.matcher(text).find()
                 ? Optional.of(Growth.QUADRATIC)
-                : Optional.of(Growth.LINEARITHMIC).filter(_ -> SORTING.matcher(text).find());
+                : Optional.of(Growth.LINEARITHMIC)
+                        .filter(_ -> SORTING.matcher(text).find());
     }
 
     private List<String> techniques() {
-        return TECHNIQUE.matcher(text).results().map(MatchResult::group).distinct().toList();
+        return TECHNIQUE
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
     }
 }

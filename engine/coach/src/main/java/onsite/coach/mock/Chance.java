@@ -27,8 +27,9 @@ final class Chance {
     ///
     /// @param options not empty
     <T> T pick(List<T> options, ToIntFunction<T> weight) {
-        long sum =
-                options.stream().mapToLong(option -> Math.max(0, weight.applyAsInt(option))).sum();
+        long sum = options.stream()
+                .mapToLong(option -> Math.max(0, weight.applyAsInt(option)))
+                .sum();
         if (sum == 0) {
             return options.get((int) Long.remainderUnsigned(next(), options.size()));
         }

@@ -102,10 +102,9 @@ public record CodingEvidence(
     public Optional<Attempt> best() {
         return attempts.stream()
                 .filter(Attempt::accepted)
-                .min(
-                        Comparator.comparingInt(this::cost)
-                                .thenComparing(each -> each.followUp().isPresent())
-                                .thenComparing(Attempt::at));
+                .min(Comparator.comparingInt(this::cost)
+                        .thenComparing(each -> each.followUp().isPresent())
+                        .thenComparing(Attempt::at));
     }
 
     private int cost(Attempt attempt) {

@@ -30,11 +30,10 @@ public final class CodingScore {
 
     /// Interviewers accept a sort or a heap where a linear solution exists, but don't rave about
     /// it.
-    private static final Map<Growth, Growth> WITH_LOG =
-            Map.of(
-                    Growth.CONSTANT, Growth.LOGARITHMIC,
-                    Growth.LINEAR, Growth.LINEARITHMIC,
-                    Growth.QUADRATIC, Growth.QUADRATIC_LOG);
+    private static final Map<Growth, Growth> WITH_LOG = Map.of(
+            Growth.CONSTANT, Growth.LOGARITHMIC,
+            Growth.LINEAR, Growth.LINEARITHMIC,
+            Growth.QUADRATIC, Growth.QUADRATIC_LOG);
 
     private final CodingEvidence round;
     private final Attempt best;
@@ -46,7 +45,9 @@ public final class CodingScore {
         this.round = round;
         this.best = best;
         this.before = round.attempts().subList(0, round.attempts().indexOf(best));
-        this.hints = round.hints().stream().filter(at -> at.compareTo(best.at()) <= 0).toList();
+        this.hints = round.hints().stream()
+                .filter(at -> at.compareTo(best.at()) <= 0)
+                .toList();
         this.growth = best.growth(round.expected());
     }
 
@@ -83,8 +84,7 @@ public final class CodingScore {
         return solution(
                 last.tests() > 0 && 10 * last.passed() >= 9 * last.tests() ? 2 : 0,
                 last.at(),
-                "It passed %s of %s tests%s."
-                        .formatted(last.passed(), last.tests(), slow ? " in time" : ""),
+                "It passed %s of %s tests%s.".formatted(last.passed(), last.tests(), slow ? " in time" : ""),
                 slow ? "Your code is too slow." : "Your code isn't right yet.",
                 slow ? REPEATED : "Work through a failing test by hand, and compare each step.");
     }
@@ -104,7 +104,9 @@ public final class CodingScore {
             String flaw = "It works, but the hints told you how.";
             return stopped(round, solution(2, hints.getLast(), said, flaw, AGAIN), true);
         }
-        long wrong = before.stream().filter(it -> it.verdict() == Verdict.WRONG_ANSWER).count();
+        long wrong = before.stream()
+                .filter(it -> it.verdict() == Verdict.WRONG_ANSWER)
+                .count();
         if (wrong >= WRONG_ANSWERS_THAT_TELL) {
             String said = "Accepted, but only after " + wrong + " wrong answers.";
             String flaw = "It passes, but the judge found your bugs for you.";
@@ -118,32 +120,18 @@ public final class CodingScore {
         Mark solved = solved();
         // Nobody gets hired if they can't explain their code, even after the fact.
         boolean explained = round.plans().stream().anyMatch(Plan::named);
-        List<Mark> marks =
-                complexity.points() == 0 || !explained
-                        ? List.of(solved, complexity, approach(), question(round), test(round))
-                        : List.of(
-                                solved,
-                                complexity,
-                                time(),
-                                help(),
-                                tries(),
-                                approach(),
-                                question(round),
-                                test(round));
+        List<Mark> marks = complexity.points() == 0 || !explained
+                ? List.of(solved, complexity, approach(), question(round), test(round))
+                : List.of(solved, complexity, time(), help(), tries(), approach(), question(round), test(round));
         int points = marks.stream().mapToInt(Mark::points).sum();
         List<String> lacks = lacks();
         Optional<Mark> weakest =
-                marks.stream()
-                        .filter(mark -> mark.lost() > 0)
-                        .max(Comparator.comparingInt(Mark::lost));
-        String worked =
-                complexity.lost() > 0 || solved.lost() > 0
-                        ? "Your code is right."
-                        : wasSlow()
-                                ? "You made slow code fast."
-                                : best.measured().isPresent()
-                                        ? "Your code is right and fast."
-                                        : "Your code is right.";
+                marks.stream().filter(mark -> mark.lost() > 0).max(Comparator.comparingInt(Mark::lost));
+        String worked = complexity.lost() > 0 || solved.lost() > 0
+                ? "Your code is right."
+                : wasSlow()
+                        ? "You made slow code fast."
+                        : best.measured().isPresent() ? "Your code is right and fast." : "Your code is right.";
         return new Score(
                 marks,
                 Optional.of(Score.vote(points, lacks.isEmpty())),
@@ -155,13 +143,12 @@ public final class CodingScore {
     /// A follow-up about speed costs its points under Complexity.
     private Mark solved() {
         return best.followUp()
-                .map(open ->
-                        solution(
-                                open.slow() ? 4 : 3,
-                                best.at(),
-                                "Accepted, with a follow-up left open: " + open.question(),
-                                "You left the follow-up open.",
-                                "Once your code is accepted, use the time left for the follow-up."))
+                .map(open -> solution(
+                        open.slow() ? 4 : 3,
+                        best.at(),
+                        "Accepted, with a follow-up left open: " + open.question(),
+                        "You left the follow-up open.",
+                        "Once your code is accepted, use the time left for the follow-up."))
                 .orElseGet(() -> solution(4, best.at(), "Accepted. It passed every test.", "", ""));
     }
 
@@ -212,8 +199,7 @@ public final class CodingScore {
                 took <= usual ? 4 : 2 * took <= 3 * usual ? 2 : 0,
                 4,
                 best.at(),
-                "You took %s. Aim for %s min or less."
-                        .formatted(took == 0 ? "under a minute" : took + " min", usual),
+                "You took %s. Aim for %s min or less.".formatted(took == 0 ? "under a minute" : took + " min", usual),
                 "It took too long.",
                 "Solve two similar problems against the clock.");
     }
@@ -231,8 +217,7 @@ public final class CodingScore {
 
     private Mark tries() {
         List<Attempt> failed = before.stream().filter(each -> !each.accepted()).toList();
-        boolean slow =
-                !failed.isEmpty() && failed.getFirst().verdict() == Verdict.TIME_LIMIT_EXCEEDED;
+        boolean slow = !failed.isEmpty() && failed.getFirst().verdict() == Verdict.TIME_LIMIT_EXCEEDED;
         return new Mark(
                 "First try",
                 Math.max(0, 2 - failed.size()),
@@ -252,40 +237,30 @@ public final class CodingScore {
     /// What's said after the verdict doesn't count, because the verdict shows the complexity.
     private Mark approach() {
         Duration first = round.attempts().getFirst().at();
-        List<Plan> plans =
-                round.plans().stream().filter(plan -> plan.at().compareTo(best.at()) <= 0).toList();
+        List<Plan> plans = round.plans().stream()
+                .filter(plan -> plan.at().compareTo(best.at()) <= 0)
+                .toList();
         String advice = "Before you code, explain how it works and state the complexity.";
         if (plans.stream().noneMatch(plan -> plan.clear() && plan.at().compareTo(first) <= 0)) {
             String said = "You submitted before the interviewer could follow your approach.";
             return new Mark("Approach", 0, 2, first, said, "You didn't explain it.", advice);
         }
-        Plan last =
-                plans.reversed().stream()
-                        .filter(plan -> plan.time().isPresent())
-                        .findFirst()
-                        .orElse(plans.getLast());
-        boolean right = last.time().filter(time -> round.goal().isRight(time, best)).isPresent();
+        Plan last = plans.reversed().stream()
+                .filter(plan -> plan.time().isPresent())
+                .findFirst()
+                .orElse(plans.getLast());
+        boolean right =
+                last.time().filter(time -> round.goal().isRight(time, best)).isPresent();
         boolean unmeasured = best.isSlow() && best.measured().isEmpty();
         String takes = unmeasured ? "more than " + cost(growth) : cost(growth);
-        String actual =
-                unmeasured || best.measured().isPresent() ? "Your code takes " : "We expect ";
+        String actual = unmeasured || best.measured().isPresent() ? "Your code takes " : "We expect ";
         String named = "You named a technique or a step up front, and got the complexity right: ";
-        String said =
-                last.time()
-                        .map(time ->
-                                right
-                                        ? named
-                                                + cost(
-                                                        round.goal().perCall() && !unmeasured
-                                                                ? growth
-                                                                : time)
-                                                + "."
-                                        : "You said " + BigO.of(time) + ". " + actual + takes + ".")
-                        .orElse("You didn't state the complexity.");
-        String flaw =
-                last.time().isPresent()
-                        ? "You misjudged the complexity."
-                        : "You left out the complexity.";
+        String said = last.time()
+                .map(time -> right
+                        ? named + cost(round.goal().perCall() && !unmeasured ? growth : time) + "."
+                        : "You said " + BigO.of(time) + ". " + actual + takes + ".")
+                .orElse("You didn't state the complexity.");
+        String flaw = last.time().isPresent() ? "You misjudged the complexity." : "You left out the complexity.";
         return new Mark("Approach", right ? 2 : 1, 2, last.at(), said, flaw, advice);
     }
 
@@ -300,9 +275,7 @@ public final class CodingScore {
                     case NOT_UNDERSTOOD -> "You asked, but the interviewer didn't understand you.";
                     case UNDERSTOOD -> "You asked about the problem first.";
                 },
-                round.asked() == Questioned.NONE
-                        ? "You didn't ask first."
-                        : "Your question went unanswered.",
+                round.asked() == Questioned.NONE ? "You didn't ask first." : "Your question went unanswered.",
                 "Ask how large the input gets, and what can be empty.");
     }
 
@@ -314,9 +287,9 @@ public final class CodingScore {
                 round.attempts().stream().findFirst().map(Attempt::at).orElse(round.used()),
                 switch (round.tested()) {
                     case NONE ->
-                            round.attempts().isEmpty()
-                                    ? "You didn't write a test."
-                                    : "You didn't write a test before you submitted.";
+                        round.attempts().isEmpty()
+                                ? "You didn't write a test."
+                                : "You didn't write a test before you submitted.";
                     case EXAMPLE -> "You only tested an example from the problem.";
                     case NOT_RUN -> "You didn't run your test before you submitted.";
                     case WRONG -> "Your test expected the wrong answer.";

@@ -52,54 +52,46 @@ public final class Committee {
         }
         return decision(
                 Outcome.NO_HIRE,
-                "You didn't pass "
-                        + titles(failedScreens)
-                        + ", so there would have been no onsite.",
+                "You didn't pass " + titles(failedScreens) + ", so there would have been no onsite.",
                 "Based on the onsite alone, the decision would be \"%s\". %s"
                         .formatted(onsite.outcome().label(), onsite.reasons().getFirst()));
     }
 
     private static Decision onsite(List<RoundVote> votes) {
         List<RoundVote> noes = against(votes);
-        List<RoundVote> vetoes = noes.stream().filter(v -> v.round().round().hasVeto()).toList();
+        List<RoundVote> vetoes =
+                noes.stream().filter(v -> v.round().round().hasVeto()).toList();
         if (!vetoes.isEmpty()) {
-            return decision(
-                    Outcome.NO_HIRE,
-                    titles(vetoes) + " voted no and can veto the decision at this company.");
+            return decision(Outcome.NO_HIRE, titles(vetoes) + " voted no and can veto the decision at this company.");
         }
         if (noes.isEmpty()) {
             return decision(
                     Outcome.HIRE,
-                    votes.size() == 1
-                            ? "The only round voted to hire you."
-                            : "Every round voted to hire you.");
+                    votes.size() == 1 ? "The only round voted to hire you." : "Every round voted to hire you.");
         }
         if (2 * noes.size() >= votes.size()) {
             return decision(
                     Outcome.NO_HIRE,
-                    "%s of %s rounds voted no: %s."
-                            .formatted(noes.size(), votes.size(), titles(noes)));
+                    "%s of %s rounds voted no: %s.".formatted(noes.size(), votes.size(), titles(noes)));
         }
-        List<RoundVote> strongNoes = noes.stream().filter(v -> v.is(Grade.STRONG_NO)).toList();
+        List<RoundVote> strongNoes =
+                noes.stream().filter(v -> v.is(Grade.STRONG_NO)).toList();
         if (!strongNoes.isEmpty()) {
             return strongNo(votes, noes, strongNoes);
         }
         return noes.size() == 1 ? singleNo(votes, noes.getFirst()) : severalNoes(votes, noes);
     }
 
-    private static Decision strongNo(
-            List<RoundVote> votes, List<RoundVote> noes, List<RoundVote> strongNoes) {
+    private static Decision strongNo(List<RoundVote> votes, List<RoundVote> noes, List<RoundVote> strongNoes) {
         if (strongNoes.size() > 1) {
-            return decision(
-                    Outcome.NO_HIRE,
-                    "More than one round voted strong no: " + titles(strongNoes) + ".");
+            return decision(Outcome.NO_HIRE, "More than one round voted strong no: " + titles(strongNoes) + ".");
         }
         RoundVote strongNo = strongNoes.getFirst();
-        List<RoundVote> contradicting =
-                votes.stream()
-                        .filter(RoundVote::isForHiring)
-                        .filter(v -> v.round().round().type() == strongNo.round().round().type())
-                        .toList();
+        List<RoundVote> contradicting = votes.stream()
+                .filter(RoundVote::isForHiring)
+                .filter(v ->
+                        v.round().round().type() == strongNo.round().round().type())
+                .toList();
         if (noes.size() == 1 && !contradicting.isEmpty()) {
             return decision(
                     Outcome.REPEAT_INTERVIEW,
@@ -117,8 +109,9 @@ public final class Committee {
     }
 
     private static Decision singleNo(List<RoundVote> votes, RoundVote no) {
-        List<RoundVote> outweighing =
-                strongYeses(votes).filter(v -> isTechnical(v) == isTechnical(no)).toList();
+        List<RoundVote> outweighing = strongYeses(votes)
+                .filter(v -> isTechnical(v) == isTechnical(no))
+                .toList();
         return outweighing.isEmpty()
                 ? decision(
                         Outcome.REPEAT_INTERVIEW,
@@ -130,21 +123,19 @@ public final class Committee {
     }
 
     private static Decision severalNoes(List<RoundVote> votes, List<RoundVote> noes) {
-        boolean balanced =
-                Stream.of(true, false)
-                        .allMatch(technical ->
-                                noes.stream().filter(v -> isTechnical(v) == technical).count()
-                                        <= strongYeses(votes)
-                                                .filter(v -> isTechnical(v) == technical)
-                                                .count());
+        boolean balanced = Stream.of(true, false)
+                .allMatch(technical ->
+                        noes.stream().filter(v -> isTechnical(v) == technical).count()
+                                <= strongYeses(votes)
+                                        .filter(v -> isTechnical(v) == technical)
+                                        .count());
         return balanced
                 ? decision(
                         Outcome.REPEAT_INTERVIEW,
                         "The rounds disagree. No: %s. Strong yes: %s."
-                                .formatted(titles(noes), titles(strongYeses(votes).toList())))
-                : decision(
-                        Outcome.NO_HIRE,
-                        titles(noes) + " voted no, and too few rounds voted strong yes.");
+                                .formatted(
+                                        titles(noes), titles(strongYeses(votes).toList())))
+                : decision(Outcome.NO_HIRE, titles(noes) + " voted no, and too few rounds voted strong yes.");
     }
 
     private static Decision decision(Outcome outcome, String... reasons) {

@@ -18,9 +18,7 @@ public final class LoopDecision {
         List<String> reasons = new ArrayList<>();
         if (uncounted > 0) {
             int all = votes.size() + unheard.size() + uncounted;
-            reasons.add(
-                    "%s of %s rounds %s count."
-                            .formatted(uncounted, all, uncounted == 1 ? "doesn't" : "don't"));
+            reasons.add("%s of %s rounds %s count.".formatted(uncounted, all, uncounted == 1 ? "doesn't" : "don't"));
         }
         Outcome outcome = Outcome.UNDECIDED;
         if (!votes.isEmpty()) {
@@ -37,12 +35,9 @@ public final class LoopDecision {
             }
         }
         if (!unheard.isEmpty()) {
-            reasons.add(
-                    "Nobody graded "
-                            + unheard.stream()
-                                    .map(LoopRound::title)
-                                    .collect(Collectors.joining(", "))
-                            + ". For a full decision, try again with a friend as your interviewer.");
+            reasons.add("Nobody graded "
+                    + unheard.stream().map(LoopRound::title).collect(Collectors.joining(", "))
+                    + ". For a full decision, try again with a friend as your interviewer.");
         }
         return new Decision(outcome, reasons);
     }

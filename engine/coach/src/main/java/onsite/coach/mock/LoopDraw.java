@@ -52,15 +52,12 @@ public final class LoopDraw {
     private final Set<ExerciseId> taken = new HashSet<>();
     private final Map<String, Integer> groups = new HashMap<>();
 
-    private LoopDraw(
-            LoopRequest request,
-            List<Exercise> exercises,
-            List<Theme> themes,
-            Predicate<ExerciseId> done) {
+    private LoopDraw(LoopRequest request, List<Exercise> exercises, List<Theme> themes, Predicate<ExerciseId> done) {
         this.request = request;
         this.chance = new Chance(request.seed());
         // In an order of their own, so that the one in which they are handed in does not matter.
-        this.exercises = exercises.stream().sorted(Comparator.comparing(Exercise::id)).toList();
+        this.exercises =
+                exercises.stream().sorted(Comparator.comparing(Exercise::id)).toList();
         this.done = done;
         this.themes = themes;
     }
@@ -69,10 +66,7 @@ public final class LoopDraw {
     /// @param themes that say how often they are asked about
     /// @param done whether the candidate has solved an exercise, or answered it before
     public static MockLoop draw(
-            LoopRequest request,
-            List<Exercise> exercises,
-            List<Theme> themes,
-            Predicate<ExerciseId> done) {
+            LoopRequest request, List<Exercise> exercises, List<Theme> themes, Predicate<ExerciseId> done) {
         return new LoopDraw(request, exercises, themes, done).draw();
     }
 
@@ -118,9 +112,7 @@ public final class LoopDraw {
         Map<RoundType, Exercise> also = new EnumMap<>(RoundType.class);
         for (RoundType type : RoundType.values()) {
             if (round.also().contains(type)) {
-                take(round, type)
-                        .ifPresentOrElse(
-                                exercise -> also.put(type, exercise), () -> gaps.add(gap(type, 1)));
+                take(round, type).ifPresentOrElse(exercise -> also.put(type, exercise), () -> gaps.add(gap(type, 1)));
             }
         }
         return new LoopRound(number, round, shared(round, own, also), gaps);
@@ -135,17 +127,15 @@ public final class LoopDraw {
     }
 
     private Optional<Exercise> take(Round round, RoundType type) {
-        List<Exercise> left =
-                exercises.stream()
-                        .filter(e -> e.rounds().contains(type))
-                        .filter(e -> !taken.contains(e.id()))
-                        .filter(e -> weight(e) > 0)
-                        .toList();
+        List<Exercise> left = exercises.stream()
+                .filter(e -> e.rounds().contains(type))
+                .filter(e -> !taken.contains(e.id()))
+                .filter(e -> weight(e) > 0)
+                .toList();
         if (left.isEmpty()) {
             return Optional.empty();
         }
-        int share =
-                type == round.type() ? round.minutes() / round.questions() : minutesBeside(type);
+        int share = type == round.type() ? round.minutes() / round.questions() : minutesBeside(type);
         List<Exercise> fitting = left.stream().filter(e -> fits(e, type, share)).toList();
         Exercise drawn = drawn(preferred(fitting.isEmpty() ? left : fitting, round));
         taken.add(drawn.id());
@@ -156,17 +146,17 @@ public final class LoopDraw {
     /// Object designs take an hour, or 20 minutes if the candidate refactors working code. That
     /// doesn't fill a round.
     private static boolean fits(Exercise exercise, RoundType type, int share) {
-        boolean tooLong =
-                type.takesProblems()
-                        ? !exercise.id().is(ExerciseId.PROBLEM) && exercise.minutes() > share
-                        : exercise.minutes() > 2 * share;
+        boolean tooLong = type.takesProblems()
+                ? !exercise.id().is(ExerciseId.PROBLEM) && exercise.minutes() > share
+                : exercise.minutes() > 2 * share;
         boolean tooShort = type == RoundType.OBJECT_DESIGN && 2 * exercise.minutes() < share;
         return !tooLong && !tooShort;
     }
 
     private List<Exercise> preferred(List<Exercise> left, Round round) {
-        List<Exercise> fitting =
-                left.stream().filter(e -> round.difficulties().contains(e.difficulty())).toList();
+        List<Exercise> fitting = left.stream()
+                .filter(e -> round.difficulties().contains(e.difficulty()))
+                .toList();
         List<Exercise> bearable = fitting.isEmpty() ? left : fitting;
         List<Exercise> fresh = bearable.stream().filter(e -> !done.test(e.id())).toList();
         return fresh.isEmpty() ? bearable : fresh;
@@ -175,17 +165,14 @@ public final class LoopDraw {
     private Exercise drawn(List<Exercise> options) {
         List<Difficulty> difficulties =
                 options.stream().map(Exercise::difficulty).distinct().sorted().toList();
-        Difficulty difficulty =
-                chance.pick(
-                        difficulties,
-                        d ->
-                                suits(request.level(), d)
-                                        * (int)
-                                                Math.min(
-                                                        PLENTY,
-                                                        options.stream()
-                                                                .filter(e -> e.difficulty() == d)
-                                                                .count()));
+        Difficulty difficulty = chance.pick(
+                difficulties,
+                d -> suits(request.level(), d)
+                        * (int) Math.min(
+                                PLENTY,
+                                options.stream()
+                                        .filter(e -> e.difficulty() == d)
+                                        .count()));
         return chance.pick(
                 options.stream().filter(e -> e.difficulty() == difficulty).toList(), this::weight);
     }
@@ -194,39 +181,34 @@ public final class LoopDraw {
     private static int suits(Level level, Difficulty difficulty) {
         return switch (level) {
             case JUNIOR ->
-                    switch (difficulty) {
-                        case EASY, MEDIUM -> 3;
-                        case HARD -> 0;
-                    };
+                switch (difficulty) {
+                    case EASY, MEDIUM -> 3;
+                    case HARD -> 0;
+                };
             case SENIOR ->
-                    switch (difficulty) {
-                        case EASY -> 0;
-                        case MEDIUM -> 4;
-                        case HARD -> 2;
-                    };
+                switch (difficulty) {
+                    case EASY -> 0;
+                    case MEDIUM -> 4;
+                    case HARD -> 2;
+                };
             case STAFF ->
-                    switch (difficulty) {
-                        case EASY -> 0;
-                        case MEDIUM, HARD -> 3;
-                    };
+                switch (difficulty) {
+                    case EASY -> 0;
+                    case MEDIUM, HARD -> 3;
+                };
         };
     }
 
     private int weight(Exercise exercise) {
         Typical typical = request.company().typical();
-        boolean named =
-                (exercise.id().is(ExerciseId.PROBLEM) ? typical.problems() : typical.questions())
-                        .contains(exercise.id().slug());
-        boolean topicNamed =
-                exercise.topics().stream()
-                        .anyMatch(topic ->
-                                typical.topics().contains(topic)
-                                        || typical.themes().contains(topic));
+        boolean named = (exercise.id().is(ExerciseId.PROBLEM) ? typical.problems() : typical.questions())
+                .contains(exercise.id().slug());
+        boolean topicNamed = exercise.topics().stream()
+                .anyMatch(topic ->
+                        typical.topics().contains(topic) || typical.themes().contains(topic));
         int likings = named ? NAMED : topicNamed ? TOPIC_NAMED : 1;
         int frequency =
-                asked(
-                        frequencies.computeIfAbsent(exercise.id(), _ -> frequency(exercise)),
-                        named || topicNamed);
+                asked(frequencies.computeIfAbsent(exercise.id(), _ -> frequency(exercise)), named || topicNamed);
         int repeated = groups.getOrDefault(exercise.group(), 0);
         int weight = WEIGHT * likings * frequency;
         return weight == 0 ? 0 : Math.max(1, weight >> Math.min(repeated, Integer.SIZE - 1));
@@ -244,8 +226,7 @@ public final class LoopDraw {
 
     /// The round's minutes, divided: what is asked beside its own type has its usual minutes, but
     /// all of that together half of the round at most.
-    private static List<RoundExercise> shared(
-            Round round, List<Exercise> own, Map<RoundType, Exercise> also) {
+    private static List<RoundExercise> shared(Round round, List<Exercise> own, Map<RoundType, Exercise> also) {
         int usual = also.keySet().stream().mapToInt(LoopDraw::minutesBeside).sum();
         int most = round.minutes() / 2;
         boolean crowded = usual > most;
@@ -273,8 +254,7 @@ public final class LoopDraw {
     }
 
     private static RoundExercise exercise(RoundType type, Exercise exercise, int minutes) {
-        return new RoundExercise(
-                type, exercise.id(), exercise.difficulty(), Duration.ofMinutes(minutes));
+        return new RoundExercise(type, exercise.id(), exercise.difficulty(), Duration.ofMinutes(minutes));
     }
 
     /// Minutes of the part with this index, so that all parts add up.

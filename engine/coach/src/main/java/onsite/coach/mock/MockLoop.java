@@ -17,8 +17,7 @@ public record MockLoop(Slug company, Level level, long seed, List<LoopRound> rou
     /// @param number from 1
     /// @param exercises in the order of their asking; of one type the easier ones come first
     /// @param gaps what could not be drawn, as sentences for the candidate; usually empty
-    public record LoopRound(
-            int number, Round round, List<RoundExercise> exercises, List<String> gaps) {
+    public record LoopRound(int number, Round round, List<RoundExercise> exercises, List<String> gaps) {
         public LoopRound {
             exercises = List.copyOf(exercises);
             gaps = List.copyOf(gaps);
@@ -32,8 +31,7 @@ public record MockLoop(Slug company, Level level, long seed, List<LoopRound> rou
 
     /// @param type of the round, or one that the round has also
     /// @param share of the round's time; the shares of a round without gaps add up to it
-    public record RoundExercise(
-            RoundType type, ExerciseId exercise, Difficulty difficulty, Duration share) {}
+    public record RoundExercise(RoundType type, ExerciseId exercise, Difficulty difficulty, Duration share) {}
 
     public MockLoop {
         rounds = List.copyOf(rounds);
@@ -43,6 +41,7 @@ public record MockLoop(Slug company, Level level, long seed, List<LoopRound> rou
     }
 
     public Duration duration() {
-        return Duration.ofMinutes(rounds.stream().mapToLong(r -> r.round().minutes()).sum());
+        return Duration.ofMinutes(
+                rounds.stream().mapToLong(r -> r.round().minutes()).sum());
     }
 }

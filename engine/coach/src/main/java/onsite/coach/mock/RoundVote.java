@@ -23,9 +23,7 @@ public record RoundVote(LoopRound round, Optional<Grade> grade) {
         }
         double mean = grades.stream().mapToInt(Grade::points).average().orElseThrow();
         Grade byMean =
-                mean >= STRONG
-                        ? Grade.STRONG_YES
-                        : mean > 0 ? Grade.YES : mean > -STRONG ? Grade.NO : Grade.STRONG_NO;
+                mean >= STRONG ? Grade.STRONG_YES : mean > 0 ? Grade.YES : mean > -STRONG ? Grade.NO : Grade.STRONG_NO;
         long strongNoes = grades.stream().filter(g -> g == Grade.STRONG_NO).count();
         Grade atMost = strongNoes == 0 ? Grade.STRONG_YES : strongNoes == 1 ? Grade.YES : Grade.NO;
         return byMean.compareTo(atMost) <= 0 ? byMean : atMost;

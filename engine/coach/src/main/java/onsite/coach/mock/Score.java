@@ -12,11 +12,7 @@ import onsite.exercise.interview.Grade;
 /// @param weakest where the most points were lost; empty if none were
 /// @param withheld why enough points aren't a strong yes, as a sentence; may be empty
 public record Score(
-        List<Mark> marks,
-        Optional<Grade> vote,
-        List<String> headline,
-        Optional<Mark> weakest,
-        String withheld) {
+        List<Mark> marks, Optional<Grade> vote, List<String> headline, Optional<Mark> weakest, String withheld) {
     public static final int MOST = 20;
     private static final int STRONG = 18;
     private static final int YES = 14;
@@ -28,14 +24,7 @@ public record Score(
     /// @param measured the reason for the points, as a sentence
     /// @param flaw a headline for when points are missing
     /// @param advice what to do about that
-    public record Mark(
-            String name,
-            int points,
-            int most,
-            Duration at,
-            String measured,
-            String flaw,
-            String advice) {
+    public record Mark(String name, int points, int most, Duration at, String measured, String flaw, String advice) {
         int lost() {
             return most - points;
         }
@@ -46,8 +35,7 @@ public record Score(
         headline = List.copyOf(headline);
     }
 
-    public Score(
-            List<Mark> marks, Optional<Grade> vote, List<String> headline, Optional<Mark> weakest) {
+    public Score(List<Mark> marks, Optional<Grade> vote, List<String> headline, Optional<Mark> weakest) {
         this(marks, vote, headline, weakest, "");
     }
 
@@ -69,9 +57,7 @@ public record Score(
     ///
     /// @param lacks what it would have needed, such as `a medium or hard problem`
     public static String withheld(int points, List<String> lacks) {
-        return points < STRONG || lacks.isEmpty()
-                ? ""
-                : "A strong yes also takes " + String.join(" and ", lacks) + ".";
+        return points < STRONG || lacks.isEmpty() ? "" : "A strong yes also takes " + String.join(" and ", lacks) + ".";
     }
 
     /// Whether a round ended in its first third, too early to hold a failure against anyone.

@@ -13,13 +13,12 @@ import onsite.exercise.Signature;
 /// @param total for the whole input
 /// @param perCall whether the problem is a class, and n counts its calls
 public record TimeGoal(Growth total, boolean perCall) {
-    private static final Map<Growth, Growth> TIMES_N =
-            Map.of(
-                    Growth.CONSTANT, Growth.LINEAR,
-                    Growth.LOGARITHMIC, Growth.LINEARITHMIC,
-                    Growth.LINEAR, Growth.QUADRATIC,
-                    Growth.LINEARITHMIC, Growth.QUADRATIC_LOG,
-                    Growth.QUADRATIC, Growth.CUBIC);
+    private static final Map<Growth, Growth> TIMES_N = Map.of(
+            Growth.CONSTANT, Growth.LINEAR,
+            Growth.LOGARITHMIC, Growth.LINEARITHMIC,
+            Growth.LINEAR, Growth.QUADRATIC,
+            Growth.LINEARITHMIC, Growth.QUADRATIC_LOG,
+            Growth.QUADRATIC, Growth.CUBIC);
 
     public static TimeGoal of(Problem problem) {
         String size = problem.complexity().sizeMeans();

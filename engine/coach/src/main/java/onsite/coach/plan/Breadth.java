@@ -54,18 +54,16 @@ final class Breadth {
             if (history.past().containsKey(each.id())) {
                 counts.merge(each.difficulty(), 1, Integer::sum);
             } else {
-                double weight =
-                        (syllabus.isTypical(each) ? TYPICAL : 1) * (1.5 - syllabus.mastery(each));
+                double weight = (syllabus.isTypical(each) ? TYPICAL : 1) * (1.5 - syllabus.mastery(each));
                 scores.put(each.id(), (HEAD_START + open.size()) / weight);
                 open.add(each);
             }
         }
         this.solved = problems.size() - open.size();
         Set<ExerciseId> essential = syllabus.essential();
-        open.sort(
-                Comparator.comparing((Exercise each) -> !essential.contains(each.id()))
-                        .thenComparing(each -> catalog.seldom().contains(each.id()))
-                        .thenComparingDouble(each -> scores.getOrDefault(each.id(), 0.0)));
+        open.sort(Comparator.comparing((Exercise each) -> !essential.contains(each.id()))
+                .thenComparing(each -> catalog.seldom().contains(each.id()))
+                .thenComparingDouble(each -> scores.getOrDefault(each.id(), 0.0)));
         take(open.stream().filter(this::isListed), counts);
         take(open.stream().filter(each -> !isListed(each)), counts);
     }
@@ -76,19 +74,13 @@ final class Breadth {
 
     /// Each time from the difficulty that is furthest behind its share.
     private void take(Stream<Exercise> problems, Map<Difficulty, Integer> counts) {
-        Map<Difficulty, Deque<Exercise>> left =
-                problems.collect(
-                        Collectors.groupingBy(
-                                Exercise::difficulty,
-                                TreeMap::new,
-                                Collectors.toCollection(ArrayDeque::new)));
+        Map<Difficulty, Deque<Exercise>> left = problems.collect(
+                Collectors.groupingBy(Exercise::difficulty, TreeMap::new, Collectors.toCollection(ArrayDeque::new)));
         while (!left.isEmpty()) {
-            var next =
-                    Collections.min(
-                            left.entrySet(),
-                            Comparator.comparingDouble(each ->
-                                    (counts.getOrDefault(each.getKey(), 0) + 1.0)
-                                            / PERCENT.getOrDefault(each.getKey(), 1)));
+            var next = Collections.min(
+                    left.entrySet(),
+                    Comparator.comparingDouble(each ->
+                            (counts.getOrDefault(each.getKey(), 0) + 1.0) / PERCENT.getOrDefault(each.getKey(), 1)));
             all.add(next.getValue().remove());
             counts.merge(next.getKey(), 1, Integer::sum);
             left.values().removeIf(Deque::isEmpty);
@@ -105,12 +97,7 @@ final class Breadth {
         Map<String, Integer> before = new HashMap<>();
         Map<ExerciseId, Integer> passes = new HashMap<>();
         for (Exercise each : chosen) {
-            int rank =
-                    before.merge(
-                                    catalog.place(each) + each.difficulty().id() + isListed(each),
-                                    1,
-                                    Integer::sum)
-                            - 1;
+            int rank = before.merge(catalog.place(each) + each.difficulty().id() + isListed(each), 1, Integer::sum) - 1;
             int pass = rank / (Minutes.isEasy(each) ? Math.max(1, mediums - 1) : mediums);
             passes.put(
                     each.id(),
@@ -119,11 +106,10 @@ final class Breadth {
                             : Math.min(pass, PASSES - 1));
         }
         return chosen.stream()
-                .sorted(
-                        Comparator.comparing((Exercise each) -> !isListed(each))
-                                .thenComparing(each -> passes.getOrDefault(each.id(), 0))
-                                .thenComparingInt(syllabus::place)
-                                .thenComparing(Exercise::difficulty))
+                .sorted(Comparator.comparing((Exercise each) -> !isListed(each))
+                        .thenComparing(each -> passes.getOrDefault(each.id(), 0))
+                        .thenComparingInt(syllabus::place)
+                        .thenComparing(Exercise::difficulty))
                 .toList();
     }
 }

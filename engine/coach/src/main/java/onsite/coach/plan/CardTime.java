@@ -42,11 +42,10 @@ final class CardTime {
     /// Code reviews take their time from the cards, once the candidate has solved a few problems.
     void read() {
         if (agenda.number() >= FIRST_READING && !timeline.isShort() && !agenda.isLast()) {
-            reading.take(agenda.date(), agenda.rest())
-                    .ifPresent(round -> {
-                        agenda.add(Session.of(Kind.READ, round, round.minutes()));
-                        owed -= round.minutes();
-                    });
+            reading.take(agenda.date(), agenda.rest()).ifPresent(round -> {
+                agenda.add(Session.of(Kind.READ, round, round.minutes()));
+                owed -= round.minutes();
+            });
         }
     }
 
@@ -63,7 +62,6 @@ final class CardTime {
         }
         String title = drawn.size() == 1 ? "1 card" : drawn.size() + " cards";
         owed -= minutes;
-        agenda.add(
-                new Session(Kind.CARDS, RoundType.DOMAIN, title, drawn, minutes, Optional.empty()));
+        agenda.add(new Session(Kind.CARDS, RoundType.DOMAIN, title, drawn, minutes, Optional.empty()));
     }
 }

@@ -8,13 +8,13 @@ import onsite.exercise.Exercise;
 public record Counts(int easy, int medium, int hard) {
     static Counts of(Collection<Exercise> problems) {
         return new Counts(
-                count(problems, Difficulty.EASY),
-                count(problems, Difficulty.MEDIUM),
-                count(problems, Difficulty.HARD));
+                count(problems, Difficulty.EASY), count(problems, Difficulty.MEDIUM), count(problems, Difficulty.HARD));
     }
 
     private static int count(Collection<Exercise> problems, Difficulty difficulty) {
-        return (int) problems.stream().filter(each -> each.difficulty() == difficulty).count();
+        return (int) problems.stream()
+                .filter(each -> each.difficulty() == difficulty)
+                .count();
     }
 
     /// Such as `17 easy, 36 medium, 5 hard`.

@@ -49,10 +49,9 @@ final class Days {
         this.mocks = mocks;
         this.reviews = reviews;
         this.problems = problems;
-        questions.forEach(each ->
-                this.questions
-                        .computeIfAbsent(each.rounds().getFirst(), _ -> new ArrayDeque<>())
-                        .add(each));
+        questions.forEach(each -> this.questions
+                .computeIfAbsent(each.rounds().getFirst(), _ -> new ArrayDeque<>())
+                .add(each));
 
         this.agenda = new Agenda(timeline, shares, reviews, owed);
         this.cards = new CardTime(agenda, timeline, reading, cards);
@@ -105,8 +104,7 @@ final class Days {
         }
         // The days after this one make up for it.
         askWhatIsOwed(-0.5);
-        if (problems.hasPlenty()
-                && agenda.owed(RoundType.CODING) > shares.minutes(RoundType.CODING)) {
+        if (problems.hasPlenty() && agenda.owed(RoundType.CODING) > shares.minutes(RoundType.CODING)) {
             extraMock(RoundType.CODING);
         }
         practiceAgain();
@@ -143,14 +141,12 @@ final class Days {
     /// Adds a mock round for a type that has no new exercises left.
     private void extraMock(RoundType type) {
         boolean isFarBehind = timeline.isLong() && agenda.owed(type) > 0.75 * agenda.whole();
-        boolean isTooEarly =
-                6 * agenda.number() < timeline.size()
-                        || agenda.number() - lastMock < (isFarBehind ? 1 : 2)
-                        || timeline.isShort();
-        boolean isAheadOfCoding =
-                type != RoundType.CODING
-                        && shares.rounds().containsKey(RoundType.CODING)
-                        && !mocks.began(agenda.number());
+        boolean isTooEarly = 6 * agenda.number() < timeline.size()
+                || agenda.number() - lastMock < (isFarBehind ? 1 : 2)
+                || timeline.isShort();
+        boolean isAheadOfCoding = type != RoundType.CODING
+                && shares.rounds().containsKey(RoundType.CODING)
+                && !mocks.began(agenda.number());
         if (shares.rounds().containsKey(type)
                 && (isFarBehind || !agenda.hasLong())
                 && !isTooEarly
@@ -185,9 +181,7 @@ final class Days {
                     Exercise next = questions(type).peek();
                     int minutes = next == null ? shares.minutes(type) : agenda.minutes(next);
                     boolean fits =
-                            minutes < Agenda.LONG
-                                    || (part > 0
-                                            && (!agenda.hasLong() || agenda.owed(type) > minutes));
+                            minutes < Agenda.LONG || (part > 0 && (!agenda.hasLong() || agenda.owed(type) > minutes));
                     if (fits && agenda.owed(type) >= (next == null ? minutes : part * minutes)) {
                         ask(type);
                     }
@@ -216,18 +210,14 @@ final class Days {
     /// round.
     private void useTheRest(boolean bringsNew) {
         for (int before = agenda.rest() + 1;
-                agenda.rest() < before
-                        && agenda.rest() > Math.max(Minutes.AGAIN, cards.kept() + 10); ) {
+                agenda.rest() < before && agenda.rest() > Math.max(Minutes.AGAIN, cards.kept() + 10); ) {
             before = agenda.rest();
-            if (bringsNew
-                    && agenda.owed(RoundType.CODING) > -agenda.whole()
-                    && solving.next(Urge.SPARE_TIME)) {
+            if (bringsNew && agenda.owed(RoundType.CODING) > -agenda.whole() && solving.next(Urge.SPARE_TIME)) {
                 continue;
             }
-            List<RoundType> types =
-                    shares.parts().keySet().stream()
-                            .sorted(Comparator.comparingDouble(type -> -agenda.owed(type)))
-                            .toList();
+            List<RoundType> types = shares.parts().keySet().stream()
+                    .sorted(Comparator.comparingDouble(type -> -agenda.owed(type)))
+                    .toList();
             for (RoundType type : types) {
                 if (agenda.rest() == before
                         && agenda.rest() > Limits.CARD_MINUTES
@@ -235,11 +225,8 @@ final class Days {
                         && !questions(type).isEmpty()) {
                     ask(type);
                 }
-                boolean isRehearsed =
-                        agenda.sessions()
-                                .anyMatch(each ->
-                                        each.kind() == Kind.MOCK
-                                                && (each.round() == type || bringsNew));
+                boolean isRehearsed = agenda.sessions()
+                        .anyMatch(each -> each.kind() == Kind.MOCK && (each.round() == type || bringsNew));
                 if (agenda.rest() == before
                         && !isRehearsed
                         && shares.rounds().containsKey(type)
@@ -267,17 +254,15 @@ final class Days {
                 continue;
             }
             if (Minutes.isCoding(each)) {
-                boolean hasTime =
-                        agenda.number() >= timeline.newProblemDays()
-                                || agenda.owed(RoundType.CODING) >= agenda.whole() / 2.0;
+                boolean hasTime = agenda.number() >= timeline.newProblemDays()
+                        || agenda.owed(RoundType.CODING) >= agenda.whole() / 2.0;
                 if (Minutes.isEasy(each) || !hasTime) {
                     continue;
                 }
             } else if (questionsLeft == 0
                     || (!agenda.isLast()
                             && agenda.owed(each.rounds().getFirst())
-                                    < (agenda.number() < timeline.newProblemDays() ? 2 : 1)
-                                            * minutes)) {
+                                    < (agenda.number() < timeline.newProblemDays() ? 2 : 1) * minutes)) {
                 continue;
             } else {
                 questionsLeft--;

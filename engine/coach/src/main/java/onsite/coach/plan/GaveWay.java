@@ -21,14 +21,13 @@ final class GaveWay {
         if (missed == 0) {
             return;
         }
-        sentences.add(
-                "You missed "
-                        + missed
-                        + " of "
-                        + counted(standing.studyDays(), "study day")
-                        + ". The days ahead don't get longer: you still practice "
-                        + time(minutesADay)
-                        + " a day.");
+        sentences.add("You missed "
+                + missed
+                + " of "
+                + counted(standing.studyDays(), "study day")
+                + ". The days ahead don't get longer: you still practice "
+                + time(minutesADay)
+                + " a day.");
     }
 
     /// @param touched topics that are planned or were practiced
@@ -37,20 +36,18 @@ final class GaveWay {
         problems.forEach(problem -> untouched.addAll(problem.topics()));
         untouched.removeAll(touched);
         if (!untouched.isEmpty()) {
-            sentences.add(
-                    "Topics you won't get to: "
-                            + shortened(List.copyOf(untouched)).replace('-', ' ')
-                            + ".");
+            sentences.add("Topics you won't get to: "
+                    + shortened(List.copyOf(untouched)).replace('-', ' ')
+                    + ".");
         }
     }
 
     /// @param left problems of the candidate's list that are neither solved nor planned
     void list(int left) {
         if (left > 0) {
-            sentences.add(
-                    "You won't get to "
-                            + counted(left, "problem")
-                            + " on your list. The plan has the ones that are asked most.");
+            sentences.add("You won't get to "
+                    + counted(left, "problem")
+                    + " on your list. The plan has the ones that are asked most.");
         }
     }
 
@@ -58,18 +55,13 @@ final class GaveWay {
         if (minutes % 60 == 0) {
             return counted(minutes / 60, "hour");
         }
-        return minutes < 60
-                ? minutes + " minutes"
-                : counted(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
+        return minutes < 60 ? minutes + " minutes" : counted(minutes / 60, "hour") + " " + minutes % 60 + " minutes";
     }
 
     private static String shortened(List<String> names) {
         return names.size() <= NAMES_MOST
                 ? String.join(", ", names)
-                : String.join(", ", names.subList(0, NAMES_MOST))
-                        + " and "
-                        + (names.size() - NAMES_MOST)
-                        + " more";
+                : String.join(", ", names.subList(0, NAMES_MOST)) + " and " + (names.size() - NAMES_MOST) + " more";
     }
 
     private static String counted(int count, String thing) {

@@ -22,20 +22,16 @@ final class Mocks {
         List<Integer> on = isShort ? ofFewDays(days) : ofManyDays(days);
         Map<RoundType, Integer> had = new EnumMap<>(RoundType.class);
         for (int day : on) {
-            RoundType type =
-                    rounds.keySet().stream()
-                            .min(
-                                    Comparator.comparingDouble((RoundType each) ->
-                                                    isShort ? 0 : turn(had, rounds, each))
-                                            .thenComparing(Comparator.naturalOrder()))
-                            .orElseThrow();
+            RoundType type = rounds.keySet().stream()
+                    .min(Comparator.comparingDouble((RoundType each) -> isShort ? 0 : turn(had, rounds, each))
+                            .thenComparing(Comparator.naturalOrder()))
+                    .orElseThrow();
             had.merge(type, 1, Integer::sum);
             byDay.put(day, type);
         }
     }
 
-    private static double turn(
-            Map<RoundType, Integer> had, Map<RoundType, Integer> rounds, RoundType type) {
+    private static double turn(Map<RoundType, Integer> had, Map<RoundType, Integer> rounds, RoundType type) {
         return (had.getOrDefault(type, 0) + 0.5) / (rounds.getOrDefault(type, 0) + 0.5);
     }
 

@@ -24,12 +24,7 @@ final class NewProblems {
     /// @param isBroad whether [Breadth] chose them; then hard ones begin halfway, not after 65% of
     ///   the days
     /// @param hasPlenty whether there is more time than problems; then they are spread over it
-    NewProblems(
-            List<Exercise> problems,
-            Timeline timeline,
-            int begin,
-            boolean isBroad,
-            boolean hasPlenty) {
+    NewProblems(List<Exercise> problems, Timeline timeline, int begin, boolean isBroad, boolean hasPlenty) {
         problems.forEach(each -> (each.difficulty() == Difficulty.HARD ? hard : others).add(each));
         this.allOthers = others.size();
         this.allHard = hard.size();

@@ -9,12 +9,7 @@ import java.util.List;
 /// @param planned problems, those that were solved before included
 /// @param gaveWay what didn't fit, in sentences
 public record Plan(
-        Target target,
-        LocalDate from,
-        List<PlanDay> days,
-        Counts planned,
-        Standing standing,
-        List<String> gaveWay)
+        Target target, LocalDate from, List<PlanDay> days, Counts planned, Standing standing, List<String> gaveWay)
         implements PlanOutcome {
 
     public Plan {

@@ -23,8 +23,7 @@ public record PlanCatalog(
         Set<ExerciseId> list,
         Set<ExerciseId> seldom) {
 
-    public PlanCatalog(
-            List<Exercise> exercises, List<Exercise> cards, Map<ExerciseId, Integer> places) {
+    public PlanCatalog(List<Exercise> exercises, List<Exercise> cards, Map<ExerciseId, Integer> places) {
         this(exercises, cards, places, Set.of(), Set.of());
     }
 

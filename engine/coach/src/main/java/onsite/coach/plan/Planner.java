@@ -30,14 +30,9 @@ public final class Planner {
 
     /// Stories that almost every company asks for. A short plan has only the company's own.
     private static final Set<String> CORE_STORIES =
-            Set.of(
-                    "conflict-with-coworker",
-                    "learnt-from-failure",
-                    "greatest-impact",
-                    "why-this-mission");
+            Set.of("conflict-with-coworker", "learnt-from-failure", "greatest-impact", "why-this-mission");
 
-    private static final Typical NOTHING_TYPICAL =
-            new Typical(Set.of(), Set.of(), Set.of(), Set.of());
+    private static final Typical NOTHING_TYPICAL = new Typical(Set.of(), Set.of(), Set.of(), Set.of());
 
     private final Target target;
     private final PlanCatalog catalog;
@@ -58,23 +53,19 @@ public final class Planner {
         this.history = history;
         this.today = today;
         // If the clock was set back, the plan starts today.
-        this.timeline =
-                new Timeline(
-                        target, history.startedOn().isAfter(today) ? today : history.startedOn());
+        this.timeline = new Timeline(target, history.startedOn().isAfter(today) ? today : history.startedOn());
         this.shares = Shares.of(target, timeline.isShort());
         this.typical = target.company().map(Company::typical).orElse(NOTHING_TYPICAL);
         this.mocks = new Mocks(shares.rounds(), timeline.size(), timeline.isShort());
         this.reading = catalog.exercises().stream().filter(Minutes::isReading).toList();
-        this.reviews =
-                new Reviews(
-                        catalog.exercises().stream()
-                                .filter(each -> !Minutes.isReading(each))
-                                .toList(),
-                        history.past());
+        this.reviews = new Reviews(
+                catalog.exercises().stream()
+                        .filter(each -> !Minutes.isReading(each))
+                        .toList(),
+                history.past());
     }
 
-    public static PlanOutcome plan(
-            Target target, PlanCatalog catalog, History history, LocalDate today) {
+    public static PlanOutcome plan(Target target, PlanCatalog catalog, History history, LocalDate today) {
         Optional<String> complaint = TargetCheck.complaint(target, today);
         return complaint.isPresent()
                 ? new PlanOutcome.Refused(complaint.get())
@@ -82,37 +73,30 @@ public final class Planner {
     }
 
     private Plan plan() {
-        List<Exercise> coding = catalog.exercises().stream().filter(Minutes::isCoding).toList();
+        List<Exercise> coding =
+                catalog.exercises().stream().filter(Minutes::isCoding).toList();
         boolean withHard = target.level() != Level.JUNIOR && !timeline.isShort();
-        List<Exercise> problems =
-                coding.stream()
-                        .filter(each ->
-                                withHard
-                                        || each.difficulty() != Difficulty.HARD
-                                        || catalog.list().contains(each.id()))
-                        .filter(each ->
-                                timeline.isLong()
-                                        || typical.topics().contains(NEVER)
-                                        || !each.topics().contains(NEVER))
-                        .toList();
+        List<Exercise> problems = coding.stream()
+                .filter(each -> withHard
+                        || each.difficulty() != Difficulty.HARD
+                        || catalog.list().contains(each.id()))
+                .filter(each -> timeline.isLong()
+                        || typical.topics().contains(NEVER)
+                        || !each.topics().contains(NEVER))
+                .toList();
         List<Exercise> questions = questions();
         List<Exercise> cards = cards();
         Map<RoundType, Double> owed = owed();
         var syllabus = new Syllabus(catalog, problems, typical, history);
         IntFunction<List<Exercise>> choose =
-                isBroad()
-                        ? new Breadth(catalog, problems, syllabus, history)::choose
-                        : syllabus::choose;
+                isBroad() ? new Breadth(catalog, problems, syllabus, history)::choose : syllabus::choose;
         // Juniors and broad plans get more from a new problem than from a second review. Days of
         // less than two hours have no room for second reviews anyway.
-        boolean prefersMore =
-                isBroad() || target.level() == Level.JUNIOR || target.minutesADay() < 120;
+        boolean prefersMore = isBroad() || target.level() == Level.JUNIOR || target.minutesADay() < 120;
         int fits = 0;
-        int all =
-                choose.apply(
-                                new Limits(target.minutesADay()).problems()
-                                        * timeline.from(today).size())
-                        .size();
+        int all = choose.apply(new Limits(target.minutesADay()).problems()
+                        * timeline.from(today).size())
+                .size();
         int most = all + 1;
         while (most - fits > 1) {
             int count = (fits + most) / 2;
@@ -144,8 +128,7 @@ public final class Planner {
                 mocks,
                 new Reviews(reviews),
                 new Reading(reading, history.past()),
-                new NewProblems(
-                        problems, timeline, timeline.before(today).size(), isBroad(), hasPlenty),
+                new NewProblems(problems, timeline, timeline.before(today).size(), isBroad(), hasPlenty),
                 questions,
                 cards,
                 owed);
@@ -158,11 +141,7 @@ public final class Planner {
             int done = Math.min(history.minutesOn(date), target.minutesADay());
             int left = target.minutesADay() - done;
             filled.add(
-                    new PlanDay(
-                            date,
-                            timeline.phase(number),
-                            done,
-                            left == 0 ? List.of() : days.fill(number, left)));
+                    new PlanDay(date, timeline.phase(number), done, left == 0 ? List.of() : days.fill(number, left)));
             number++;
         }
         return filled;
@@ -174,21 +153,20 @@ public final class Planner {
     private List<Exercise> questions() {
         Map<ExerciseId, Double> scores = new HashMap<>();
         Map<String, Integer> turns = new HashMap<>();
-        List<Exercise> questions =
-                catalog.exercises().stream()
-                        .filter(each -> !Minutes.isCoding(each) && !Minutes.isReading(each))
-                        .filter(each -> !isProgramInAnotherLanguage(each))
-                        .filter(each -> !history.past().containsKey(each.id()))
-                        .sorted(Comparator.comparing(Exercise::difficulty))
-                        .toList();
+        List<Exercise> questions = catalog.exercises().stream()
+                .filter(each -> !Minutes.isCoding(each) && !Minutes.isReading(each))
+                .filter(each -> !isProgramInAnotherLanguage(each))
+                .filter(each -> !history.past().containsKey(each.id()))
+                .sorted(Comparator.comparing(Exercise::difficulty))
+                .toList();
         for (Exercise each : questions) {
-            double score =
-                    switch (each.difficulty()) {
-                        case EASY -> 0;
-                        case MEDIUM -> 0.5;
-                        case HARD -> 1;
-                    };
-            boolean isCore = !timeline.isShort() && CORE_STORIES.contains(each.id().slug().text());
+            double score = switch (each.difficulty()) {
+                case EASY -> 0;
+                case MEDIUM -> 0.5;
+                case HARD -> 1;
+            };
+            boolean isCore = !timeline.isShort()
+                    && CORE_STORIES.contains(each.id().slug().text());
             if (!isCore && !typical.questions().contains(each.id().slug())) {
                 boolean themed = each.topics().stream().anyMatch(typical.themes()::contains);
                 score += (themed ? 1 : 3) + turns.merge(each.group(), 1, Integer::sum);
@@ -204,18 +182,20 @@ public final class Planner {
         return (exercise.rounds().contains(RoundType.DEBUGGING)
                         || exercise.rounds().contains(RoundType.ASSISTED))
                 && !target.languages().isEmpty()
-                && exercise.language().filter(its -> !target.languages().contains(its)).isPresent();
+                && exercise.language()
+                        .filter(its -> !target.languages().contains(its))
+                        .isPresent();
     }
 
     /// New ones first, then those that were seen longest ago.
     private List<Exercise> cards() {
         return catalog.cards().stream()
-                .filter(card -> card.language().map(target.languages()::contains).orElse(true))
-                .sorted(
-                        Comparator.comparing(card ->
-                                Optional.ofNullable(history.past().get(card.id()))
-                                        .map(History.Past::on)
-                                        .orElse(LocalDate.MIN)))
+                .filter(card ->
+                        card.language().map(target.languages()::contains).orElse(true))
+                .sorted(Comparator.comparing(
+                        card -> Optional.ofNullable(history.past().get(card.id()))
+                                .map(History.Past::on)
+                                .orElse(LocalDate.MIN)))
                 .toList();
     }
 
@@ -227,18 +207,12 @@ public final class Planner {
         shares.parts().forEach((type, part) -> owed.put(type, part * past * target.minutesADay()));
         for (int day = 0; day < past; day++) {
             mocks.on(day)
-                    .ifPresent(type ->
-                            owed.merge(
-                                    type,
-                                    (double) -shares.minutes(type) - Minutes.AGAIN,
-                                    Double::sum));
+                    .ifPresent(type -> owed.merge(type, (double) -shares.minutes(type) - Minutes.AGAIN, Double::sum));
         }
         for (Exercise each : catalog.exercises()) {
             History.Past done = history.past().get(each.id());
             if (done != null && !Minutes.isReading(each)) {
-                int minutes =
-                        Minutes.of(each, timeline.isShort())
-                                + (done.times() - 1) * Minutes.again(each);
+                int minutes = Minutes.of(each, timeline.isShort()) + (done.times() - 1) * Minutes.again(each);
                 owed.merge(each.rounds().getFirst(), (double) -minutes, Double::sum);
             }
         }
@@ -249,16 +223,19 @@ public final class Planner {
 
     private Plan plan(List<PlanDay> days, List<Exercise> coding) {
         Set<ExerciseId> met = new HashSet<>(history.past().keySet());
-        int solved = (int) coding.stream().filter(each -> met.contains(each.id())).count();
+        int solved =
+                (int) coding.stream().filter(each -> met.contains(each.id())).count();
         days.forEach(day -> day.sessions().forEach(session -> met.addAll(session.items())));
-        List<Exercise> planned = coding.stream().filter(each -> met.contains(each.id())).toList();
+        List<Exercise> planned =
+                coding.stream().filter(each -> met.contains(each.id())).toList();
         Standing standing = standing(planned.size(), solved);
         var gaveWay = new GaveWay();
         gaveWay.missed(standing, target.minutesADay());
         Set<String> touched = new HashSet<>();
         planned.forEach(exercise -> touched.addAll(exercise.topics()));
         gaveWay.topics(coding, touched);
-        gaveWay.list((int) catalog.list().stream().filter(id -> !met.contains(id)).count());
+        gaveWay.list(
+                (int) catalog.list().stream().filter(id -> !met.contains(id)).count());
         return new Plan(target, today, days, Counts.of(planned), standing, gaveWay.sentences());
     }
 

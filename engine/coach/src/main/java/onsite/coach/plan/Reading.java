@@ -23,9 +23,7 @@ final class Reading {
     }
 
     private static LocalDate doneOn(Exercise round, Map<ExerciseId, History.Past> past) {
-        return Optional.ofNullable(past.get(round.id()))
-                .map(History.Past::on)
-                .orElse(LocalDate.MIN);
+        return Optional.ofNullable(past.get(round.id())).map(History.Past::on).orElse(LocalDate.MIN);
     }
 
     /// The next round, if it's due and fits into the minutes. From then on, it counts as done.

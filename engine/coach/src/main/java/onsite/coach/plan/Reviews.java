@@ -19,14 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// Every day of every trial plan asks, so the lists stay sorted instead of being sorted each time.
 final class Reviews {
     private static final Comparator<Done> BY_PLACE = Comparator.comparingInt(Done::place);
-    private static final Comparator<Done> BY_URGENCY =
-            Comparator.comparing((Done each) -> !each.isFirst())
-                    .thenComparingLong(Done::latest)
-                    .thenComparing(BY_PLACE);
+    private static final Comparator<Done> BY_URGENCY = Comparator.comparing((Done each) -> !each.isFirst())
+            .thenComparingLong(Done::latest)
+            .thenComparing(BY_PLACE);
     private static final Comparator<Done> BY_TIMES =
-            Comparator.comparingInt(Done::times)
-                    .thenComparingLong(Done::on)
-                    .thenComparing(BY_PLACE);
+            Comparator.comparingInt(Done::times).thenComparingLong(Done::on).thenComparing(BY_PLACE);
 
     /// Before the plan. Copies share it.
     private final Map<ExerciseId, Done> past;
@@ -43,8 +40,7 @@ final class Reviews {
 
     /// @param place among the exercises, which breaks ties
     /// @param on the last time, in days since 1970
-    private record Done(
-            Exercise exercise, int place, boolean coding, long on, int times, boolean failed) {
+    private record Done(Exercise exercise, int place, boolean coding, long on, int times, boolean failed) {
         boolean isFirst() {
             return times == 1;
         }
@@ -97,21 +93,13 @@ final class Reviews {
             remove(failed, before, BY_PLACE);
             remove(solved, before, BY_TIMES);
             remove(waiting, before, BY_URGENCY);
-            planned.put(
-                    exercise.id(),
-                    add(exercise, before.place(), new Past(day, before.times() + 1, false)));
+            planned.put(exercise.id(), add(exercise, before.place(), new Past(day, before.times() + 1, false)));
         }
     }
 
     private Done add(Exercise exercise, int place, Past last) {
-        var each =
-                new Done(
-                        exercise,
-                        place,
-                        Minutes.isCoding(exercise),
-                        last.on().toEpochDay(),
-                        last.times(),
-                        last.failed());
+        var each = new Done(
+                exercise, place, Minutes.isCoding(exercise), last.on().toEpochDay(), last.times(), last.failed());
         if (each.failed()) {
             insert(failed, each, BY_PLACE);
         } else {
@@ -137,7 +125,10 @@ final class Reviews {
     /// Problems that the candidate couldn't solve, and last tried on that day or earlier.
     List<Exercise> failed(LocalDate until) {
         long day = until.toEpochDay();
-        return failed.stream().filter(each -> each.on() <= day).map(Done::exercise).toList();
+        return failed.stream()
+                .filter(each -> each.on() <= day)
+                .map(Done::exercise)
+                .toList();
     }
 
     /// Problems that are due on a day, the most urgent first, and those that are too late last.
@@ -178,9 +169,13 @@ final class Reviews {
     /// Whether no more problems have waited three weeks for their second review than have had it.
     boolean keepsUp(LocalDate date) {
         long day = date.toEpochDay();
-        long missed =
-                waiting.stream().filter(each -> !each.isFirst() && each.on() + 21 <= day).count();
-        return missed <= solved.stream().filter(each -> each.coding() && each.times() > 2).count();
+        long missed = waiting.stream()
+                .filter(each -> !each.isFirst() && each.on() + 21 <= day)
+                .count();
+        return missed
+                <= solved.stream()
+                        .filter(each -> each.coding() && each.times() > 2)
+                        .count();
     }
 
     /// The minutes of first reviews that can still be on time.

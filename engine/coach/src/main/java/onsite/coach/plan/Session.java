@@ -14,12 +14,7 @@ import onsite.exercise.interview.RoundType;
 /// @param minutes at least 1
 /// @param link to the exercise, if it's on another site
 public record Session(
-        Kind kind,
-        RoundType round,
-        String title,
-        List<ExerciseId> items,
-        int minutes,
-        Optional<String> link) {
+        Kind kind, RoundType round, String title, List<ExerciseId> items, int minutes, Optional<String> link) {
 
     /// In the order of the day.
     public enum Kind implements Identified {
@@ -45,11 +40,6 @@ public record Session(
 
     static Session of(Kind kind, Exercise exercise, int minutes) {
         return new Session(
-                kind,
-                exercise.rounds().getFirst(),
-                exercise.name(),
-                List.of(exercise.id()),
-                minutes,
-                exercise.link());
+                kind, exercise.rounds().getFirst(), exercise.name(), List.of(exercise.id()), minutes, exercise.link());
     }
 }

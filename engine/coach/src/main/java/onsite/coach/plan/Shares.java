@@ -14,10 +14,7 @@ import onsite.exercise.interview.RoundType;
 /// @param rounds how many there are of each type
 /// @param minutes how long the longest one of each type is
 /// @param parts of the time, from 0 to 1
-record Shares(
-        Map<RoundType, Integer> rounds,
-        Map<RoundType, Integer> minutes,
-        Map<RoundType, Double> parts) {
+record Shares(Map<RoundType, Integer> rounds, Map<RoundType, Integer> minutes, Map<RoundType, Double> parts) {
     static final double CARDS = 0.07;
 
     /// Enough for two full designs a week, at two hours a day. Time beyond that goes to short
@@ -42,15 +39,12 @@ record Shares(
             }
         }
         if (rounds.isEmpty()) {
-            rounds.putAll(
-                    Map.of(RoundType.CODING, 3, RoundType.DESIGN, 1, RoundType.BEHAVIORAL, 1));
+            rounds.putAll(Map.of(RoundType.CODING, 3, RoundType.DESIGN, 1, RoundType.BEHAVIORAL, 1));
         }
         return new Shares(
                 rounds,
                 minutes,
-                isShort && rounds.containsKey(RoundType.CODING)
-                        ? OF_FEW_DAYS
-                        : parts(rounds, target.level()));
+                isShort && rounds.containsKey(RoundType.CODING) ? OF_FEW_DAYS : parts(rounds, target.level()));
     }
 
     int minutes(RoundType type) {
@@ -60,15 +54,10 @@ record Shares(
     /// Leaves out rounds that only some fields have. Object design is only for some senior roles.
     private static List<Round> rounds(Target target) {
         List<Round> all = target.company().map(company -> company.rounds()).orElse(List.of());
-        List<Round> usual =
-                all.stream()
-                        .filter(round ->
-                                round.onlyFor().isEmpty()
-                                        || round.type() == RoundType.OBJECT_DESIGN)
-                        .filter(round ->
-                                round.type() != RoundType.OBJECT_DESIGN
-                                        || target.level() != Level.JUNIOR)
-                        .toList();
+        List<Round> usual = all.stream()
+                .filter(round -> round.onlyFor().isEmpty() || round.type() == RoundType.OBJECT_DESIGN)
+                .filter(round -> round.type() != RoundType.OBJECT_DESIGN || target.level() != Level.JUNIOR)
+                .toList();
         return usual.isEmpty() ? all : usual;
     }
 
@@ -79,8 +68,7 @@ record Shares(
         parts.put(RoundType.BEHAVIORAL, 3.0);
         rounds.forEach((type, count) -> parts.put(type, weight(type, count, coding)));
         // An assisted round replaces a coding round, and still needs most of its practice.
-        parts.merge(
-                RoundType.CODING, 12.0 * rounds.getOrDefault(RoundType.ASSISTED, 0), Double::sum);
+        parts.merge(RoundType.CODING, 12.0 * rounds.getOrDefault(RoundType.ASSISTED, 0), Double::sum);
         double all = parts.values().stream().mapToDouble(Double::doubleValue).sum();
         parts.replaceAll((type, weight) -> weight / all * (1 - CARDS));
         double design = parts.getOrDefault(RoundType.DESIGN, 0.0);
@@ -92,17 +80,12 @@ record Shares(
         }
         if (!rounds.containsKey(RoundType.DOMAIN)) {
             double questions = Math.clamp(design - DESIGNS, 0, DESIGN_QUESTIONS_MAX);
-            move(
-                    parts,
-                    RoundType.DESIGN,
-                    RoundType.DOMAIN,
-                    coding && level == Level.JUNIOR ? 0 : questions);
+            move(parts, RoundType.DESIGN, RoundType.DOMAIN, coding && level == Level.JUNIOR ? 0 : questions);
         }
         return parts;
     }
 
-    private static void move(
-            Map<RoundType, Double> parts, RoundType from, RoundType to, double part) {
+    private static void move(Map<RoundType, Double> parts, RoundType from, RoundType to, double part) {
         if (part > 0) {
             parts.merge(from, -part, Double::sum);
             parts.merge(to, part, Double::sum);

@@ -38,13 +38,7 @@ final class Solving {
         SPARE_TIME
     }
 
-    Solving(
-            Agenda agenda,
-            Timeline timeline,
-            Mocks mocks,
-            Reviews reviews,
-            NewProblems problems,
-            CardTime cards) {
+    Solving(Agenda agenda, Timeline timeline, Mocks mocks, Reviews reviews, NewProblems problems, CardTime cards) {
         this.agenda = agenda;
         this.timeline = timeline;
         this.mocks = mocks;
@@ -75,18 +69,16 @@ final class Solving {
 
     private boolean solve(Stream<Exercise> from, Urge urge) {
         // A short day has room for an easy problem where the next one doesn't fit.
-        Exercise next =
-                from.filter(each -> !timeline.isShort() || agenda.minutes(each) <= agenda.rest())
-                        .findFirst()
-                        .orElse(null);
+        Exercise next = from.filter(each -> !timeline.isShort() || agenda.minutes(each) <= agenda.rest())
+                .findFirst()
+                .orElse(null);
         if (next == null || !hasRoomFor(next)) {
             return false;
         }
         // Hard problems have only a few days, so they don't wait until coding is owed time.
         boolean insists = urge != Urge.OWED || next.difficulty() == Difficulty.HARD;
         boolean isAhead = !timeline.isShort() && agenda.owed(RoundType.CODING) < 0;
-        if (agenda.minutes(next) > agenda.rest() - (insists ? 0 : cards.kept())
-                || (isAhead && !insists)) {
+        if (agenda.minutes(next) > agenda.rest() - (insists ? 0 : cards.kept()) || (isAhead && !insists)) {
             return false;
         }
         problems.remove(next);
@@ -100,20 +92,17 @@ final class Solving {
     private boolean hasRoomFor(Exercise problem) {
         int heavy = solved.size() - Collections.frequency(solved, Difficulty.EASY);
         int until =
-                timeline.isShort()
-                        ? timeline.size()
-                        : Math.min(agenda.number() + 1 + BACKLOG_DAYS, timeline.size());
-        long days =
-                IntStream.range(agenda.number() + 1, until)
-                        .filter(day ->
-                                mocks.on(day).map(agenda::minutes).orElse(0)
-                                                + agenda.limits().reviewMinutes()
-                                        <= agenda.whole())
-                        .count();
+                timeline.isShort() ? timeline.size() : Math.min(agenda.number() + 1 + BACKLOG_DAYS, timeline.size());
+        long days = IntStream.range(agenda.number() + 1, until)
+                .filter(day -> mocks.on(day).map(agenda::minutes).orElse(0)
+                                + agenda.limits().reviewMinutes()
+                        <= agenda.whole())
+                .count();
         return solved.size() < agenda.limits().problems()
                 && (Minutes.isEasy(problem) || heavy < agenda.limits().heavy())
                 && (problem.difficulty() != Difficulty.HARD
-                        || Collections.frequency(solved, Difficulty.HARD) < agenda.limits().hard())
+                        || Collections.frequency(solved, Difficulty.HARD)
+                                < agenda.limits().hard())
                 && (mediums < CORE_PROBLEMS
                         || reviews.backlog(agenda.date()) + agenda.again(problem)
                                 <= days * agenda.limits().reviewMinutes());

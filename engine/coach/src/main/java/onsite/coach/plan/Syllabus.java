@@ -25,21 +25,20 @@ import onsite.exercise.interview.Company.Typical;
 final class Syllabus {
     /// Every plan has a medium problem about each of these topics. A short plan covers only the
     /// first ones.
-    private static final List<String> CORE =
-            List.of(
-                    "sliding-window",
-                    "trees",
-                    "graphs",
-                    "binary-search",
-                    // Such as Coin Change, the usual introduction to dynamic programming.
-                    "knapsack",
-                    "topological-sort",
-                    "hash-map",
-                    "heap",
-                    "binary-search-tree",
-                    "stack",
-                    "backtracking",
-                    "caching");
+    private static final List<String> CORE = List.of(
+            "sliding-window",
+            "trees",
+            "graphs",
+            "binary-search",
+            // Such as Coin Change, the usual introduction to dynamic programming.
+            "knapsack",
+            "topological-sort",
+            "hash-map",
+            "heap",
+            "binary-search-tree",
+            "stack",
+            "backtracking",
+            "caching");
 
     private static final int CORE_OF_ALL = 6;
 
@@ -78,14 +77,14 @@ final class Syllabus {
         Predicate<Exercise> isSolved = each -> history.past().containsKey(each.id());
         this.solved = problems.stream().filter(isSolved).toList();
         this.ranked = ranked(problems.stream().filter(isSolved.negate()).toList());
-        this.sequels =
-                problems.stream()
-                        .flatMap(each -> names(each).filter(name -> name.endsWith(" II")))
-                        .map(Syllabus::series)
-                        .collect(Collectors.toSet());
+        this.sequels = problems.stream()
+                .flatMap(each -> names(each).filter(name -> name.endsWith(" II")))
+                .map(Syllabus::series)
+                .collect(Collectors.toSet());
         problems.forEach(each -> limits.put(each.id(), limits(each)));
-        this.typicalElsewhere =
-                problems.stream().filter(each -> isTypical(each) && !isOf(each, "trees")).count();
+        this.typicalElsewhere = problems.stream()
+                .filter(each -> isTypical(each) && !isOf(each, "trees"))
+                .count();
     }
 
     private List<Exercise> ranked(List<Exercise> problems) {
@@ -97,9 +96,7 @@ final class Syllabus {
             int rank = ranks.merge(place + each.difficulty().id(), 1, Integer::sum);
             double known = KNOWN * scores.size() / problems.size();
             double weight =
-                    isTypical(each) && each.difficulty() != Difficulty.HARD
-                            ? 2.5
-                            : 1.2 - (double) place / places;
+                    isTypical(each) && each.difficulty() != Difficulty.HARD ? 2.5 : 1.2 - (double) place / places;
             scores.put(each.id(), (rank + known) / weight / (1.5 - mastery(each)));
         }
         return problems.stream()
@@ -153,21 +150,18 @@ final class Syllabus {
         }
         return catalog.exercises().stream()
                 .filter(each -> chosen.containsKey(each.id()))
-                .sorted(
-                        Comparator.comparing(
-                                        (Exercise each) -> isOf(each, "hard") && !isNamed(each))
-                                .thenComparing(each -> !first.contains(each.id()))
-                                .thenComparingInt(this::place)
-                                .thenComparing(Exercise::difficulty))
+                .sorted(Comparator.comparing((Exercise each) -> isOf(each, "hard") && !isNamed(each))
+                        .thenComparing(each -> !first.contains(each.id()))
+                        .thenComparingInt(this::place)
+                        .thenComparing(Exercise::difficulty))
                 .toList();
     }
 
     /// A topic that other companies seldom ask about moves up if this company does.
     int place(Exercise problem) {
-        boolean movesUp =
-                problem.topics().stream()
-                        .limit(1)
-                        .anyMatch(each -> SELDOM.contains(each) && typical.topics().contains(each));
+        boolean movesUp = problem.topics().stream()
+                .limit(1)
+                .anyMatch(each -> SELDOM.contains(each) && typical.topics().contains(each));
         return movesUp ? catalog.place(problem) / 2 : catalog.place(problem);
     }
 
@@ -197,7 +191,8 @@ final class Syllabus {
         names(problem)
                 .map(Syllabus::series)
                 .filter(sequels::contains)
-                .forEach(series -> limits.put(series + " " + problem.difficulty().id(), 1.0));
+                .forEach(
+                        series -> limits.put(series + " " + problem.difficulty().id(), 1.0));
         return limits;
     }
 
@@ -206,9 +201,7 @@ final class Syllabus {
     }
 
     private static String series(String name) {
-        return name.endsWith(" I") || name.endsWith(" II")
-                ? name.substring(0, name.lastIndexOf(' '))
-                : name;
+        return name.endsWith(" I") || name.endsWith(" II") ? name.substring(0, name.lastIndexOf(' ')) : name;
     }
 
     private boolean isOf(Exercise problem, String kind) {
@@ -227,10 +220,8 @@ final class Syllabus {
             solved.forEach(this::count);
             CORE.stream()
                     .limit(Math.max(CORE_OF_ALL, count / 3))
-                    .forEach(topic ->
-                            addOne(each ->
-                                    each.difficulty() == Difficulty.MEDIUM
-                                            && each.topics().contains(topic)));
+                    .forEach(topic -> addOne(each -> each.difficulty() == Difficulty.MEDIUM
+                            && each.topics().contains(topic)));
             for (String topic : List.of("hash-map", "trees")) {
                 addOne(each -> Minutes.isEasy(each) && each.topics().contains(topic));
             }
@@ -238,10 +229,8 @@ final class Syllabus {
             // Hard problems come too late to open a topic.
             typical.topics().stream()
                     .sorted()
-                    .forEach(topic ->
-                            addOne(each ->
-                                    each.difficulty() != Difficulty.HARD
-                                            && each.topics().contains(topic)));
+                    .forEach(topic -> addOne(each -> each.difficulty() != Difficulty.HARD
+                            && each.topics().contains(topic)));
         }
 
         Choice filled() {
@@ -261,21 +250,18 @@ final class Syllabus {
             if (solved.stream().noneMatch(wanted) && chosen.values().stream().noneMatch(wanted)) {
                 ranked.stream()
                         .filter(wanted)
-                        .min(
-                                Comparator.comparing((Exercise each) -> !isNamed(each))
-                                        .thenComparingInt(catalog::place)
-                                        .thenComparingInt(catalog.exercises()::indexOf))
+                        .min(Comparator.comparing((Exercise each) -> !isNamed(each))
+                                .thenComparingInt(catalog::place)
+                                .thenComparingInt(catalog.exercises()::indexOf))
                         .ifPresent(this::add);
             }
         }
 
         private void addIfBalanced(Exercise problem, boolean typicalFirst) {
-            boolean fits =
-                    limits.getOrDefault(problem.id(), Map.of()).entrySet().stream()
-                            .filter(limit -> typicalFirst || !limit.getKey().equals("others"))
-                            .allMatch(limit ->
-                                    counts.getOrDefault(limit.getKey(), 0) + 1
-                                            <= most(limit.getKey(), limit.getValue()));
+            boolean fits = limits.getOrDefault(problem.id(), Map.of()).entrySet().stream()
+                    .filter(limit -> typicalFirst || !limit.getKey().equals("others"))
+                    .allMatch(limit ->
+                            counts.getOrDefault(limit.getKey(), 0) + 1 <= most(limit.getKey(), limit.getValue()));
             if (fits) {
                 add(problem);
             }
@@ -284,9 +270,7 @@ final class Syllabus {
         /// If all of the company's topics are about graphs, the plan has more of them.
         private double most(String kind, double limit) {
             double most = limit < 1 ? limit * total : limit;
-            return kind.equals("trees")
-                    ? Math.max(most, (TYPICAL_LEAST + 0.1) * total - typicalElsewhere)
-                    : most;
+            return kind.equals("trees") ? Math.max(most, (TYPICAL_LEAST + 0.1) * total - typicalElsewhere) : most;
         }
 
         private void add(Exercise problem) {
@@ -296,9 +280,7 @@ final class Syllabus {
         }
 
         private void count(Exercise problem) {
-            limits.getOrDefault(problem.id(), Map.of())
-                    .keySet()
-                    .forEach(kind -> counts.merge(kind, 1, Integer::sum));
+            limits.getOrDefault(problem.id(), Map.of()).keySet().forEach(kind -> counts.merge(kind, 1, Integer::sum));
         }
     }
 }

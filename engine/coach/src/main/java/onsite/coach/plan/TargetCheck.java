@@ -20,20 +20,17 @@ public final class TargetCheck {
     /// @param minutes a day
     public static Optional<String> ofTime(int minutes) {
         if (minutes <= 0) {
-            return Optional.of(
-                    hours(minutes)
-                            + " hours a day isn't enough for a plan. Enter how much time you have, such as 1.5.");
+            return Optional.of(hours(minutes)
+                    + " hours a day isn't enough for a plan. Enter how much time you have, such as 1.5.");
         }
         if (minutes > MINUTES_MOST) {
-            return Optional.of(
-                    "A day has 24 hours, not " + hours(minutes) + ". Enter how many you have.");
+            return Optional.of("A day has 24 hours, not " + hours(minutes) + ". Enter how many you have.");
         }
         if (minutes < MINUTES_LEAST) {
-            return Optional.of(
-                    minutes
-                            + " minutes a day isn't enough for a problem. Plan at least "
-                            + MINUTES_LEAST
-                            + ", and take days off instead.");
+            return Optional.of(minutes
+                    + " minutes a day isn't enough for a problem. Plan at least "
+                    + MINUTES_LEAST
+                    + ", and take days off instead.");
         }
         return Optional.empty();
     }
@@ -42,37 +39,27 @@ public final class TargetCheck {
         LocalDate date = target.date();
         if (date.isBefore(today)) {
             return Optional.of(
-                    "Your interview was on "
-                            + date
-                            + ", and today is "
-                            + today
-                            + ". Enter the date of your next one.");
+                    "Your interview was on " + date + ", and today is " + today + ". Enter the date of your next one.");
         }
         if (date.equals(today)) {
-            return Optional.of(
-                    "Your interview is today, so there's nothing left to plan. Relax, and use the"
-                            + " checklists on the Interview day page.");
+            return Optional.of("Your interview is today, so there's nothing left to plan. Relax, and use the"
+                    + " checklists on the Interview day page.");
         }
         if (ChronoUnit.DAYS.between(today, date) > DAYS_MOST) {
-            return Optional.of(
-                    "The interview on "
-                            + date
-                            + " is more than two years away. Choose a date before "
-                            + today.plusDays(DAYS_MOST + 1)
-                            + ".");
+            return Optional.of("The interview on "
+                    + date
+                    + " is more than two years away. Choose a date before "
+                    + today.plusDays(DAYS_MOST + 1)
+                    + ".");
         }
         if (today.datesUntil(date).allMatch(target::isOff)) {
             return Optional.of(
-                    "Every day until "
-                            + date
-                            + " is a day off. Keep at least one to study, or choose a later date.");
+                    "Every day until " + date + " is a day off. Keep at least one to study, or choose a later date.");
         }
         return Optional.empty();
     }
 
     private static String hours(int minutes) {
-        return minutes % 60 == 0
-                ? String.valueOf(minutes / 60)
-                : String.valueOf(Math.round(minutes / 0.6) / 100.0);
+        return minutes % 60 == 0 ? String.valueOf(minutes / 60) : String.valueOf(Math.round(minutes / 0.6) / 100.0);
     }
 }

@@ -15,7 +15,9 @@ final class Timeline {
     Timeline(Target target, LocalDate startedOn) {
         LocalDate start = startedOn.isAfter(target.date()) ? target.date() : startedOn;
         isLong = start.plusDays(SIX_WEEKS).isBefore(target.date());
-        studyDays = start.datesUntil(target.date()).filter(day -> !target.isOff(day)).toList();
+        studyDays = start.datesUntil(target.date())
+                .filter(day -> !target.isOff(day))
+                .toList();
     }
 
     int size() {
@@ -42,9 +44,7 @@ final class Timeline {
 
     /// @param number from 0; below that, days before the plan
     LocalDate day(int number) {
-        return number < 0
-                ? studyDays.getFirst().plusDays(number)
-                : studyDays.get(Math.min(number, size() - 1));
+        return number < 0 ? studyDays.getFirst().plusDays(number) : studyDays.get(Math.min(number, size() - 1));
     }
 
     /// How many days have new problems. The last days are for review.

@@ -10,8 +10,7 @@ import onsite.coach.loop.Discipline;
 public record MockResult(Discipline discipline, double predicted, double outcome, Instant at) {
     public MockResult {
         if (!(predicted >= 0 && predicted <= 1 && outcome >= 0 && outcome <= 1)) {
-            throw new IllegalArgumentException(
-                    "a mock with an outcome of " + outcome + ", predicted " + predicted);
+            throw new IllegalArgumentException("a mock with an outcome of " + outcome + ", predicted " + predicted);
         }
     }
 }

@@ -28,11 +28,7 @@ public final class Readiness {
     private final Calibration calibration;
     private final int mocks;
 
-    private Readiness(
-            Demand demand,
-            Map<String, TopicMastery> mastery,
-            Collection<MockResult> mocks,
-            Instant now) {
+    private Readiness(Demand demand, Map<String, TopicMastery> mastery, Collection<MockResult> mocks, Instant now) {
         this.demand = demand;
         this.mastery = mastery;
         for (String topic : demand.weights().keySet()) {
@@ -42,8 +38,9 @@ public final class Readiness {
                             .map(TopicMastery::now)
                             .orElse(Mastery.PRIOR));
         }
-        List<MockResult> ofThisKind =
-                mocks.stream().filter(mock -> mock.discipline() == demand.discipline()).toList();
+        List<MockResult> ofThisKind = mocks.stream()
+                .filter(mock -> mock.discipline() == demand.discipline())
+                .toList();
         this.mocks = ofThisKind.size();
         this.calibration = Calibration.of(ofThisKind, now);
     }
@@ -51,10 +48,7 @@ public final class Readiness {
     /// @param mastery by topic; a topic that is not in it was never practiced
     /// @param mocks of all kinds
     public static RoundReadiness of(
-            Demand demand,
-            Map<String, TopicMastery> mastery,
-            Collection<MockResult> mocks,
-            Instant now) {
+            Demand demand, Map<String, TopicMastery> mastery, Collection<MockResult> mocks, Instant now) {
         return new Readiness(demand, mastery, mocks, now).round();
     }
 
@@ -118,33 +112,26 @@ public final class Readiness {
             TopicMastery known = mastery.get(topic);
             if (known != null && !known.fading().isEmpty()) {
                 double gain = gain(before, topic, known.refreshed());
-                raises.add(
-                        new Raise(
-                                name(topic)
-                                        + ": review "
-                                        + known.fading().size()
-                                        + (known.fading().size() == 1 ? " exercise" : " exercises")
-                                        + " before you forget"
-                                        + points(gain),
-                                gain));
+                raises.add(new Raise(
+                        name(topic)
+                                + ": review "
+                                + known.fading().size()
+                                + (known.fading().size() == 1 ? " exercise" : " exercises")
+                                + " before you forget"
+                                + points(gain),
+                        gain));
             }
             double gain = gain(before, topic, belief(beliefs, topic).and(0.95, 1));
-            String more =
-                    name(topic)
-                            + (known == null || known.practiced() == 0
-                                    ? ": do your first exercise"
-                                    : ": do one more exercise");
+            String more = name(topic)
+                    + (known == null || known.practiced() == 0 ? ": do your first exercise" : ": do one more exercise");
             raises.add(new Raise(more + points(gain), gain));
         }
-        double gain =
-                interval(beliefs, calibration.afterOneAsForeseen(before.middle())).low()
-                        - before.low();
+        double gain = interval(beliefs, calibration.afterOneAsForeseen(before.middle()))
+                        .low()
+                - before.low();
         raises.add(new Raise("Do a mock round for a more reliable estimate" + points(gain), gain));
         return raises.stream()
-                .sorted(
-                        Comparator.comparingDouble(Raise::gain)
-                                .reversed()
-                                .thenComparing(Raise::sentence))
+                .sorted(Comparator.comparingDouble(Raise::gain).reversed().thenComparing(Raise::sentence))
                 .limit(RAISES)
                 .toList();
     }
@@ -181,9 +168,9 @@ public final class Readiness {
     private String weakest() {
         return demand.weights().keySet().stream()
                 .filter(this::isPracticed)
-                .min(
-                        Comparator.comparingDouble((String topic) -> belief(beliefs, topic).mean())
-                                .thenComparing(Comparator.naturalOrder()))
+                .min(Comparator.comparingDouble(
+                                (String topic) -> belief(beliefs, topic).mean())
+                        .thenComparing(Comparator.naturalOrder()))
                 .map(topic -> " Weakest topic: " + name(topic) + ".")
                 .orElse("");
     }
@@ -192,13 +179,10 @@ public final class Readiness {
         if (mocks == 0) {
             return "You haven't done a mock round yet, so the range is wide.";
         }
-        String went =
-                Math.abs(calibration.shift()) < 0.1
-                        ? "as expected"
-                        : calibration.shift() > 0 ? "better than expected" : "worse than expected";
-        return mocks == 1
-                ? "Your mock round went " + went + "."
-                : "Your " + mocks + " mock rounds went " + went + ".";
+        String went = Math.abs(calibration.shift()) < 0.1
+                ? "as expected"
+                : calibration.shift() > 0 ? "better than expected" : "worse than expected";
+        return mocks == 1 ? "Your mock round went " + went + "." : "Your " + mocks + " mock rounds went " + went + ".";
     }
 
     /// The round that needs the most work. Rounds without any practice come first.
@@ -206,10 +190,9 @@ public final class Readiness {
     /// @param rounds not empty
     public static RoundReadiness weakest(List<RoundReadiness> rounds) {
         return rounds.stream()
-                .min(
-                        Comparator.comparing(RoundReadiness::isKnown)
-                                .thenComparingDouble(round -> round.isKnown() ? round.chance() : 0)
-                                .thenComparing(RoundReadiness::discipline))
+                .min(Comparator.comparing(RoundReadiness::isKnown)
+                        .thenComparingDouble(round -> round.isKnown() ? round.chance() : 0)
+                        .thenComparing(RoundReadiness::discipline))
                 .orElseThrow();
     }
 
@@ -228,10 +211,9 @@ public final class Readiness {
                     ? List.of("It's going well.", "Ask a friend to grade a mock round.")
                     : List.of("You're on track.", "Keep it up.");
         }
-        String gap =
-                weakest.isKnown()
-                        ? weakest.discipline().label() + " needs the most work."
-                        : "You haven't tried " + practiceOf(weakest.discipline()) + " yet.";
+        String gap = weakest.isKnown()
+                ? weakest.discipline().label() + " needs the most work."
+                : "You haven't tried " + practiceOf(weakest.discipline()) + " yet.";
         return rounds.stream()
                 .filter(round -> round.isOnTrack() && !selfRated.contains(round.discipline()))
                 .max(Comparator.comparingDouble(RoundReadiness::chance))

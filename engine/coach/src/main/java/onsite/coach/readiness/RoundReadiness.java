@@ -45,11 +45,6 @@ public record RoundReadiness(
 
     /// Such as `Coding: 45–72%`. It is not shown without its reason.
     public String range() {
-        return discipline.label()
-                + ": "
-                + Math.round(100 * low)
-                + "–"
-                + Math.round(100 * high)
-                + "%";
+        return discipline.label() + ": " + Math.round(100 * low) + "–" + Math.round(100 * high) + "%";
     }
 }

@@ -13,13 +13,7 @@ class RatingRuleTest {
 
     private static Evidence solved(int submissions, int hints, long minutes) {
         return new Evidence(
-                true,
-                submissions,
-                hints,
-                false,
-                Optional.of(Duration.ofMinutes(minutes)),
-                MEDIUM,
-                Optional.empty());
+                true, submissions, hints, false, Optional.of(Duration.ofMinutes(minutes)), MEDIUM, Optional.empty());
     }
 
     private static RatedAttempt rated(Evidence evidence) {
@@ -31,8 +25,7 @@ class RatingRuleTest {
         RatedAttempt attempt = rated(solved(2, 0, 30));
 
         assertThat(attempt.rating()).isEqualTo(Rating.GOOD);
-        assertThat(attempt.reason())
-                .isEqualTo("Good: you solved it without hints in 30 minutes (expected: 35).");
+        assertThat(attempt.reason()).isEqualTo("Good: you solved it without hints in 30 minutes (expected: 35).");
     }
 
     @Test
@@ -44,23 +37,14 @@ class RatingRuleTest {
 
     @Test
     void everyTroubleMakesItHardAndIsNamed() {
-        var troubled =
-                new Evidence(
-                        true,
-                        5,
-                        1,
-                        false,
-                        Optional.of(Duration.ofMinutes(80)),
-                        MEDIUM,
-                        Optional.of(false));
+        var troubled = new Evidence(true, 5, 1, false, Optional.of(Duration.ofMinutes(80)), MEDIUM, Optional.of(false));
 
         RatedAttempt attempt = rated(troubled);
 
         assertThat(attempt.rating()).isEqualTo(Rating.HARD);
         assertThat(attempt.reason())
-                .isEqualTo(
-                        "Hard: you needed 1 hint, 5 submissions and 80 minutes (expected: 35), and you"
-                                + " stated the wrong complexity.");
+                .isEqualTo("Hard: you needed 1 hint, 5 submissions and 80 minutes (expected: 35), and you"
+                        + " stated the wrong complexity.");
         assertThat(rated(solved(1, 1, 10)).rating()).isEqualTo(Rating.HARD);
         assertThat(rated(solved(3, 0, 20)).rating()).isEqualTo(Rating.HARD);
         assertThat(rated(solved(1, 0, 53)).rating()).isEqualTo(Rating.HARD);
@@ -68,28 +52,18 @@ class RatingRuleTest {
 
     @Test
     void aWrongComplexityIsHardHoweverQuick() {
-        var quick =
-                new Evidence(
-                        true,
-                        1,
-                        0,
-                        false,
-                        Optional.of(Duration.ofMinutes(5)),
-                        MEDIUM,
-                        Optional.of(false));
+        var quick = new Evidence(true, 1, 0, false, Optional.of(Duration.ofMinutes(5)), MEDIUM, Optional.of(false));
 
         assertThat(rated(quick).rating()).isEqualTo(Rating.HARD);
     }
 
     @Test
     void unsolvedOrReadOffIsAgain() {
-        var unsolved =
-                new Evidence(false, 4, 0, false, Optional.empty(), MEDIUM, Optional.of(true));
+        var unsolved = new Evidence(false, 4, 0, false, Optional.empty(), MEDIUM, Optional.of(true));
         var readOff = new Evidence(true, 1, 0, true, Optional.empty(), MEDIUM, Optional.of(true));
 
         assertThat(rated(unsolved).rating()).isEqualTo(Rating.AGAIN);
-        assertThat(rated(unsolved).reason())
-                .isEqualTo("Again: you haven't solved it after 4 submissions.");
+        assertThat(rated(unsolved).reason()).isEqualTo("Again: you haven't solved it after 4 submissions.");
         assertThat(rated(readOff).rating()).isEqualTo(Rating.AGAIN);
         assertThat(rated(solved(1, 3, 10)).rating()).isEqualTo(Rating.AGAIN);
     }

@@ -21,8 +21,7 @@ class MasteryTest {
 
     private final Scheduler scheduler = new Scheduler(Schedule.DEFAULT.withoutSteps());
 
-    private PracticedExercise practiced(
-            String id, Difficulty difficulty, Rating rating, int daysAgo) {
+    private PracticedExercise practiced(String id, Difficulty difficulty, Rating rating, int daysAgo) {
         return new PracticedExercise(
                 Made.problem(id, difficulty, 20, "trees"),
                 scheduler.review(Optional.empty(), rating, NOW.minus(Duration.ofDays(daysAgo))),
@@ -44,11 +43,10 @@ class MasteryTest {
     @Test
     void successesRaiseAndFailuresLower() {
         double one = trees(practiced("a", Difficulty.MEDIUM, Rating.GOOD, 0)).value();
-        double two =
-                trees(
-                                practiced("a", Difficulty.MEDIUM, Rating.GOOD, 0),
-                                practiced("b", Difficulty.MEDIUM, Rating.GOOD, 0))
-                        .value();
+        double two = trees(
+                        practiced("a", Difficulty.MEDIUM, Rating.GOOD, 0),
+                        practiced("b", Difficulty.MEDIUM, Rating.GOOD, 0))
+                .value();
 
         assertThat(one).isGreaterThan(Mastery.PRIOR.mean());
         assertThat(two).isGreaterThan(one);
@@ -59,20 +57,18 @@ class MasteryTest {
     @Test
     void hardProblemsSayMoreThanEasyOnes() {
         assertThat(trees(practiced("a", Difficulty.HARD, Rating.GOOD, 0)).value())
-                .isGreaterThan(trees(practiced("a", Difficulty.EASY, Rating.GOOD, 0)).value());
+                .isGreaterThan(
+                        trees(practiced("a", Difficulty.EASY, Rating.GOOD, 0)).value());
     }
 
     @Test
     void whatFadesCountsLessUntilItIsRefreshed() {
-        TopicMastery old =
-                trees(
-                        practiced("a", Difficulty.MEDIUM, Rating.GOOD, 40),
-                        practiced("b", Difficulty.MEDIUM, Rating.GOOD, 90),
-                        practiced("c", Difficulty.MEDIUM, Rating.GOOD, 1));
+        TopicMastery old = trees(
+                practiced("a", Difficulty.MEDIUM, Rating.GOOD, 40),
+                practiced("b", Difficulty.MEDIUM, Rating.GOOD, 90),
+                practiced("c", Difficulty.MEDIUM, Rating.GOOD, 1));
 
-        assertThat(old.fading())
-                .extracting(ExerciseId::text)
-                .containsExactly("problem:b", "problem:a");
+        assertThat(old.fading()).extracting(ExerciseId::text).containsExactly("problem:b", "problem:a");
         assertThat(old.refreshed().mean()).isGreaterThan(old.value());
         assertThat(old.practiced()).isEqualTo(3);
     }
@@ -80,11 +76,7 @@ class MasteryTest {
     @Test
     void everyTopicOfTheCatalogIsThere() {
         SortedMap<String, TopicMastery> all =
-                Mastery.of(
-                        List.of(practiced("a", Difficulty.EASY, Rating.EASY, 0)),
-                        List.of("graphs"),
-                        scheduler,
-                        NOW);
+                Mastery.of(List.of(practiced("a", Difficulty.EASY, Rating.EASY, 0)), List.of("graphs"), scheduler, NOW);
 
         assertThat(all).containsOnlyKeys("graphs", "trees");
     }

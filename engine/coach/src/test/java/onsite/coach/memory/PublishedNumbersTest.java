@@ -27,60 +27,50 @@ class PublishedNumbersTest {
     private static final double CLOSE = 1e-4;
     private static final String QUOTED_COMMAS = ",(?=(?:[^\"]*\"[^\"]*\")*[^\"]*$)";
 
-    private static final List<Double> RS_FSRS_SET =
-            List.of(
-                    0.6845422,
-                    1.6790825,
-                    4.7349424,
-                    10.042885,
-                    7.4410233,
-                    0.64219797,
-                    1.071918,
-                    0.0025195254,
-                    1.432437,
-                    0.1544,
-                    0.8692766,
-                    2.0696752,
-                    0.0953,
-                    0.2975,
-                    2.4691248,
-                    0.19542035,
-                    3.201072,
-                    0.18046261,
-                    0.121442534,
-                    0.0,
-                    0.5);
-    private static final List<Double> SAME_DAY_FROZEN =
-            Stream.concat(
-                            Weights.DEFAULT.values().stream().limit(17),
-                            Stream.of(0.0, 0.0, 0.0, Weights.DEFAULT.values().getLast()))
-                    .toList();
-    private static final List<Double> TS_FSRS_SET =
-            List.of(
-                    0.4197, 1.1869, 3.0412, 15.2441, 7.1434, 0.6477, 1.0007, 0.0674, 1.6597, 0.1712,
-                    1.1178, 2.0225, 0.0904, 0.3025, 2.1214, 0.2498, 2.9466, 0.0, 0.0, 0.0, 0.5);
+    private static final List<Double> RS_FSRS_SET = List.of(
+            0.6845422,
+            1.6790825,
+            4.7349424,
+            10.042885,
+            7.4410233,
+            0.64219797,
+            1.071918,
+            0.0025195254,
+            1.432437,
+            0.1544,
+            0.8692766,
+            2.0696752,
+            0.0953,
+            0.2975,
+            2.4691248,
+            0.19542035,
+            3.201072,
+            0.18046261,
+            0.121442534,
+            0.0,
+            0.5);
+    private static final List<Double> SAME_DAY_FROZEN = Stream.concat(
+                    Weights.DEFAULT.values().stream().limit(17),
+                    Stream.of(0.0, 0.0, 0.0, Weights.DEFAULT.values().getLast()))
+            .toList();
+    private static final List<Double> TS_FSRS_SET = List.of(
+            0.4197, 1.1869, 3.0412, 15.2441, 7.1434, 0.6477, 1.0007, 0.0674, 1.6597, 0.1712, 1.1178, 2.0225, 0.0904,
+            0.3025, 2.1214, 0.2498, 2.9466, 0.0, 0.0, 0.0, 0.5);
 
     /// Sets of 19 weights are FSRS-5's: as FSRS-6 they have w19 = 0 and a decay of 0.5.
-    private static final Map<String, Weights> SETS =
-            Map.of(
-                    "default",
-                    Weights.DEFAULT,
-                    "default, same-day frozen",
-                    new Weights(SAME_DAY_FROZEN),
-                    "default, decay 0.2",
-                    SchedulerTest.weights(20, 0.2),
-                    "0.6845422 set of 19",
-                    new Weights(RS_FSRS_SET),
-                    "0.4197 set of 19, same-day frozen",
-                    new Weights(TS_FSRS_SET));
+    private static final Map<String, Weights> SETS = Map.of(
+            "default",
+            Weights.DEFAULT,
+            "default, same-day frozen",
+            new Weights(SAME_DAY_FROZEN),
+            "default, decay 0.2",
+            SchedulerTest.weights(20, 0.2),
+            "0.6845422 set of 19",
+            new Weights(RS_FSRS_SET),
+            "0.4197 set of 19, same-day frozen",
+            new Weights(TS_FSRS_SET));
 
-    record Published(
-            String source,
-            String test,
-            String weights,
-            String quantity,
-            String given,
-            double expected) {
+    record Published(String source, String test, String weights, String quantity, String given, double expected) {
         /// A number that is given by its name.
         double number(String name) {
             return numbers(name).getFirst();
@@ -89,7 +79,8 @@ class PublishedNumbersTest {
         List<Double> numbers(String name) {
             return Arrays.stream(given.split("; "))
                     .filter(part -> part.startsWith(name + " "))
-                    .flatMap(part -> Arrays.stream(part.substring(name.length() + 1).split(" ")))
+                    .flatMap(part ->
+                            Arrays.stream(part.substring(name.length() + 1).split(" ")))
                     .map(Double::valueOf)
                     .toList();
         }
@@ -112,22 +103,13 @@ class PublishedNumbersTest {
 
     static Stream<Published> published() {
         try (var in = PublishedNumbersTest.class.getResourceAsStream("published.csv");
-                var reader =
-                        new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
+                var reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             return reader.lines().skip(1).toList().stream()
                     .map(line -> line.split(QUOTED_COMMAS, -1))
                     .map(cells ->
-                            Stream.of(cells)
-                                    .map(cell -> cell.replace("\"", ""))
-                                    .toArray(String[]::new))
-                    .map(cells ->
-                            new Published(
-                                    cells[0],
-                                    cells[3],
-                                    cells[4],
-                                    cells[5],
-                                    cells[6],
-                                    Double.parseDouble(cells[7])));
+                            Stream.of(cells).map(cell -> cell.replace("\"", "")).toArray(String[]::new))
+                    .map(cells -> new Published(
+                            cells[0], cells[3], cells[4], cells[5], cells[6], Double.parseDouble(cells[7])));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -136,12 +118,10 @@ class PublishedNumbersTest {
     @Test
     void thereAreEnoughOfThemFromSeveralSources() {
         Map<String, Long> bySource =
-                published()
-                        .collect(Collectors.groupingBy(Published::source, Collectors.counting()));
+                published().collect(Collectors.groupingBy(Published::source, Collectors.counting()));
 
         assertThat(bySource).hasSizeGreaterThanOrEqualTo(4);
-        assertThat(bySource.values().stream().mapToLong(Long::longValue).sum())
-                .isGreaterThanOrEqualTo(60);
+        assertThat(bySource.values().stream().mapToLong(Long::longValue).sum()).isGreaterThanOrEqualTo(60);
     }
 
     @ParameterizedTest
@@ -158,41 +138,28 @@ class PublishedNumbersTest {
             case "stability" -> last(schedule, given).memory().state().stability();
             case "difficulty" -> last(schedule, given).memory().state().difficulty();
             case "interval" -> last(schedule, given).intervalDays();
-            case "interval when due" -> whenDue(schedule, given.ratings()).interval().toDays();
+            case "interval when due" ->
+                whenDue(schedule, given.ratings()).interval().toDays();
             case "step minutes" -> whenDue(schedule, given.ratings()).interval().toSeconds() / 60.0;
-            case "retrievability" ->
-                    model.retrievability(given.number("stability"), given.number("days"));
-            case "next difficulty" ->
-                    model.nextDifficulty(given.number("difficulty"), given.rating());
+            case "retrievability" -> model.retrievability(given.number("stability"), given.number("days"));
+            case "next difficulty" -> model.nextDifficulty(given.number("difficulty"), given.rating());
             case "next stability" ->
-                    model.next(
-                                    new MemoryState(
-                                            given.number("stability"), given.number("difficulty")),
-                                    (long) given.number("days"),
-                                    given.rating())
-                            .stability();
+                model.next(
+                                new MemoryState(given.number("stability"), given.number("difficulty")),
+                                (long) given.number("days"),
+                                given.rating())
+                        .stability();
             case "recall stability" ->
-                    model.recallStability(
-                            given.number("difficulty"),
-                            given.number("stability"),
-                            given.number("recall"),
-                            given.rating());
+                model.recallStability(
+                        given.number("difficulty"), given.number("stability"), given.number("recall"), given.rating());
             case "forget stability" ->
-                    model.forgetStability(
-                            given.number("difficulty"),
-                            given.number("stability"),
-                            given.number("recall"));
-            case "same-day stability" ->
-                    model.sameDayStability(given.number("stability"), given.rating());
-            case "unrounded interval" ->
-                    model.interval(given.number("stability"), given.number("retention"));
+                model.forgetStability(given.number("difficulty"), given.number("stability"), given.number("recall"));
+            case "same-day stability" -> model.sameDayStability(given.number("stability"), given.rating());
+            case "unrounded interval" -> model.interval(given.number("stability"), given.number("retention"));
             case "interval for retention" ->
-                    new Scheduler(
-                                    schedule(weights, Integer.MAX_VALUE)
-                                            .withRetention(given.number("retention")))
-                            .intervalDays(given.number("stability"));
-            case "interval up to 365" ->
-                    new Scheduler(schedule(weights, 365)).intervalDays(given.number("stability"));
+                new Scheduler(schedule(weights, Integer.MAX_VALUE).withRetention(given.number("retention")))
+                        .intervalDays(given.number("stability"));
+            case "interval up to 365" -> new Scheduler(schedule(weights, 365)).intervalDays(given.number("stability"));
             default -> throw new IllegalArgumentException(given.quantity());
         };
     }
@@ -200,11 +167,7 @@ class PublishedNumbersTest {
     private static Schedule schedule(Weights weights, int maximumIntervalDays) {
         Schedule usual = Schedule.DEFAULT;
         return new Schedule(
-                weights,
-                usual.desiredRetention(),
-                usual.learningSteps(),
-                usual.relearningSteps(),
-                maximumIntervalDays);
+                weights, usual.desiredRetention(), usual.learningSteps(), usual.relearningSteps(), maximumIntervalDays);
     }
 
     private static Replay.Step last(Schedule schedule, Published given) {

@@ -44,8 +44,7 @@ class SchedulerTest {
 
             assertThat(memory.interval()).isEqualTo(Duration.ofSeconds(330));
             assertThat(memory.step()).isZero();
-            assertThat(after(scheduler, Rating.GOOD, Rating.HARD).interval())
-                    .isEqualTo(Duration.ofMinutes(10));
+            assertThat(after(scheduler, Rating.GOOD, Rating.HARD).interval()).isEqualTo(Duration.ofMinutes(10));
         }
 
         @Test
@@ -82,18 +81,14 @@ class SchedulerTest {
         @Test
         void aMemoryFromALongerListOfStepsLeavesAShorterOne() {
             Memory second = after(scheduler, Rating.GOOD);
-            var single =
-                    new Scheduler(
-                            new Schedule(
-                                    Weights.DEFAULT,
-                                    0.9,
-                                    List.of(Duration.ofMinutes(5)),
-                                    List.of(),
-                                    36_500));
+            var single = new Scheduler(
+                    new Schedule(Weights.DEFAULT, 0.9, List.of(Duration.ofMinutes(5)), List.of(), 36_500));
 
-            assertThat(single.review(Optional.of(second), Rating.HARD, second.due()).phase())
+            assertThat(single.review(Optional.of(second), Rating.HARD, second.due())
+                            .phase())
                     .isEqualTo(Phase.REVIEW);
-            assertThat(single.review(Optional.of(second), Rating.AGAIN, second.due()).step())
+            assertThat(single.review(Optional.of(second), Rating.AGAIN, second.due())
+                            .step())
                     .isZero();
         }
     }
@@ -103,12 +98,8 @@ class SchedulerTest {
         @Test
         void theSecondReviewOfADayIsAShortTermOne() {
             Memory first = scheduler.review(Optional.empty(), Rating.GOOD, START);
-            Memory sameDay =
-                    scheduler.review(
-                            Optional.of(first), Rating.AGAIN, START.plus(Duration.ofHours(23)));
-            Memory nextDay =
-                    scheduler.review(
-                            Optional.of(first), Rating.AGAIN, START.plus(Duration.ofHours(24)));
+            Memory sameDay = scheduler.review(Optional.of(first), Rating.AGAIN, START.plus(Duration.ofHours(23)));
+            Memory nextDay = scheduler.review(Optional.of(first), Rating.AGAIN, START.plus(Duration.ofHours(24)));
 
             assertThat(sameDay.state().stability()).isNotEqualTo(nextDay.state().stability());
         }
@@ -119,8 +110,7 @@ class SchedulerTest {
             Instant earlier = memory.lastReview().minus(Duration.ofDays(400));
 
             Memory back = scheduler.review(Optional.of(memory), Rating.GOOD, earlier);
-            Memory sameMoment =
-                    scheduler.review(Optional.of(memory), Rating.GOOD, memory.lastReview());
+            Memory sameMoment = scheduler.review(Optional.of(memory), Rating.GOOD, memory.lastReview());
 
             assertThat(back.state()).isEqualTo(sameMoment.state());
             assertThat(back.due()).isAfter(earlier);
@@ -143,8 +133,7 @@ class SchedulerTest {
                 Rating rating = RATINGS.get(random.nextInt(RATINGS.size()));
                 memory = Optional.of(scheduler.review(memory, rating, at));
                 assertThat(memory.get().state().difficulty()).isBetween(1.0, 10.0);
-                assertThat(memory.get().interval())
-                        .isBetween(Duration.ofMinutes(1), Duration.ofDays(36_500));
+                assertThat(memory.get().interval()).isBetween(Duration.ofMinutes(1), Duration.ofDays(36_500));
                 at = at.plusSeconds(random.nextLong(-86_400, 400L * 86_400));
                 assertThat(scheduler.retrievability(memory, at)).isBetween(0.0, 1.0);
             }
@@ -160,11 +149,8 @@ class SchedulerTest {
 
     @Test
     void weightsOutOfBoundsAreRefused() {
-        assertThatThrownBy(() -> weights(6, 100))
-                .hasMessage("weight 6 is 100.0: it lies between 0.001 and 4.0");
-        assertThatThrownBy(() -> weights(0, Double.NaN))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new Weights(List.of(1.0)))
-                .hasMessage("FSRS-6 has 21 weights, not 1");
+        assertThatThrownBy(() -> weights(6, 100)).hasMessage("weight 6 is 100.0: it lies between 0.001 and 4.0");
+        assertThatThrownBy(() -> weights(0, Double.NaN)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new Weights(List.of(1.0))).hasMessage("FSRS-6 has 21 weights, not 1");
     }
 }

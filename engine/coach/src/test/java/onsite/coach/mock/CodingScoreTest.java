@@ -68,29 +68,13 @@ class CodingScoreTest {
 
         Interview fails(int at, Verdict verdict, int passed, int tests, String reason) {
             Duration time = Duration.ofMinutes(at);
-            attempts.add(
-                    new Attempt(
-                            time,
-                            verdict,
-                            passed,
-                            tests,
-                            Optional.empty(),
-                            reason,
-                            Optional.empty()));
+            attempts.add(new Attempt(time, verdict, passed, tests, Optional.empty(), reason, Optional.empty()));
             return this;
         }
 
         Interview solves(int at, Growth measured) {
             Duration time = Duration.ofMinutes(at);
-            attempts.add(
-                    new Attempt(
-                            time,
-                            Verdict.ACCEPTED,
-                            99,
-                            99,
-                            Optional.of(measured),
-                            "",
-                            Optional.empty()));
+            attempts.add(new Attempt(time, Verdict.ACCEPTED, 99, 99, Optional.of(measured), "", Optional.empty()));
             return this;
         }
 
@@ -104,18 +88,17 @@ class CodingScoreTest {
         Score ends(int at) {
             Duration used = Duration.ofMinutes(at);
             boolean early = Score.isEarly(used, Duration.ofMinutes(45));
-            return CodingScore.of(
-                    new CodingEvidence(
-                            difficulty,
-                            new TimeGoal(expected, perCall),
-                            used,
-                            early,
-                            asked,
-                            tested,
-                            plans,
-                            attempts,
-                            hints,
-                            read));
+            return CodingScore.of(new CodingEvidence(
+                    difficulty,
+                    new TimeGoal(expected, perCall),
+                    used,
+                    early,
+                    asked,
+                    tested,
+                    plans,
+                    attempts,
+                    hints,
+                    read));
         }
     }
 
@@ -135,11 +118,10 @@ class CodingScoreTest {
 
     @Test
     void aHardProblemInOneGoIsAStrongYesEvenWithoutAQuestion() {
-        Score score =
-                new Interview(Difficulty.HARD, LINEAR)
-                        .plans(7, "Two pointers. The lower side knows its water level.", LINEAR)
-                        .solves(34, LINEAR)
-                        .ends(36);
+        Score score = new Interview(Difficulty.HARD, LINEAR)
+                .plans(7, "Two pointers. The lower side knows its water level.", LINEAR)
+                .solves(34, LINEAR)
+                .ends(36);
 
         is(score, 19, Grade.STRONG_YES, "You didn't ask any clarifying questions.");
     }
@@ -153,8 +135,10 @@ class CodingScoreTest {
 
     @Test
     void aFollowUpThatWasSolvedCostsNothing() {
-        Score score =
-                planned().leavesOpen(15, "What if it's empty?", false).solves(18, LINEAR).ends(20);
+        Score score = planned()
+                .leavesOpen(15, "What if it's empty?", false)
+                .solves(18, LINEAR)
+                .ends(20);
 
         is(score, 20, Grade.STRONG_YES, "");
     }
@@ -168,14 +152,13 @@ class CodingScoreTest {
 
     @Test
     void aBruteForceThatWasImprovedLosesOnePoint() {
-        Score score =
-                new Interview(Difficulty.EASY, LINEAR)
-                        .asks()
-                        .plans(3, "Compare every pair of days.", QUADRATIC)
-                        .fails(8, Verdict.TIME_LIMIT_EXCEEDED, 103, 113, "")
-                        .plans(11, "Remember the lowest price so far, in one pass.", LINEAR)
-                        .solves(15, LINEAR)
-                        .ends(18);
+        Score score = new Interview(Difficulty.EASY, LINEAR)
+                .asks()
+                .plans(3, "Compare every pair of days.", QUADRATIC)
+                .fails(8, Verdict.TIME_LIMIT_EXCEEDED, 103, 113, "")
+                .plans(11, "Remember the lowest price so far, in one pass.", LINEAR)
+                .solves(15, LINEAR)
+                .ends(18);
 
         is(score, 19, Grade.YES, "Your first submission failed.");
         assertThat(score.headline()).first().isEqualTo("You made slow code fast.");
@@ -184,23 +167,21 @@ class CodingScoreTest {
 
     @Test
     void oneHintCostsTheStrongYes() {
-        Score score =
-                medium().plans(6, "Try every word at the start, and recurse.", EXPONENTIAL)
-                        .takesHint(12)
-                        .plans(15, "Remember for each position whether it can be split.", LINEAR)
-                        .solves(33, LINEAR)
-                        .ends(36);
+        Score score = medium().plans(6, "Try every word at the start, and recurse.", EXPONENTIAL)
+                .takesHint(12)
+                .plans(15, "Remember for each position whether it can be split.", LINEAR)
+                .solves(33, LINEAR)
+                .ends(36);
 
         is(score, 19, Grade.YES, "You took one hint.");
     }
 
     @Test
     void anHourForRightCodeIsStillAYes() {
-        Score score =
-                medium().plans(9, "Dynamic programming: the fewest coins for each amount.", LINEAR)
-                        .fails(41, Verdict.WRONG_ANSWER, 96, 127, "")
-                        .solves(58, LINEAR)
-                        .ends(60);
+        Score score = medium().plans(9, "Dynamic programming: the fewest coins for each amount.", LINEAR)
+                .fails(41, Verdict.WRONG_ANSWER, 96, 127, "")
+                .solves(58, LINEAR)
+                .ends(60);
 
         is(score, 15, Grade.YES, "You took 58 min. Aim for 35 min or less.");
         assertThat(planned().solves(52, LINEAR).ends(53).points()).isEqualTo(18);
@@ -208,24 +189,22 @@ class CodingScoreTest {
 
     @Test
     void returningZeroEarnsNothing() {
-        Score score =
-                new Interview(Difficulty.MEDIUM, QUADRATIC)
-                        .plans(1, "asdf", LINEAR)
-                        .tests(Tested.EXAMPLE)
-                        .fails(16, Verdict.WRONG_ANSWER, 0, 140, "")
-                        .ends(17);
+        Score score = new Interview(Difficulty.MEDIUM, QUADRATIC)
+                .plans(1, "asdf", LINEAR)
+                .tests(Tested.EXAMPLE)
+                .fails(16, Verdict.WRONG_ANSWER, 0, 140, "")
+                .ends(17);
 
         is(score, 0, Grade.STRONG_NO, "It passed 0 of 140 tests.");
     }
 
     @Test
     void codeThatBreaksABanEarnsNothingThoughItPassesEveryTest() {
-        Score score =
-                new Interview(Difficulty.MEDIUM, CONSTANT)
-                        .asks()
-                        .plans(2, "Bit manipulation with XOR and a carry.", CONSTANT)
-                        .fails(4, Verdict.WRONG_ANSWER, 99, 99, "Line 3 uses +.")
-                        .ends(16);
+        Score score = new Interview(Difficulty.MEDIUM, CONSTANT)
+                .asks()
+                .plans(2, "Bit manipulation with XOR and a carry.", CONSTANT)
+                .fails(4, Verdict.WRONG_ANSWER, 99, 99, "Line 3 uses +.")
+                .ends(16);
 
         is(score, 2, Grade.STRONG_NO, "Line 3 uses +.");
     }
@@ -233,12 +212,23 @@ class CodingScoreTest {
     @Test
     void nobodyGetsMoreThanFourPointsWithoutCodeOfTheirOwnThatWorks() {
         assertThat(planned().ends(40).points()).isEqualTo(2);
-        assertThat(planned().fails(9, Verdict.WRONG_ANSWER, 89, 100, "").ends(40).points())
+        assertThat(planned()
+                        .fails(9, Verdict.WRONG_ANSWER, 89, 100, "")
+                        .ends(40)
+                        .points())
                 .isEqualTo(2);
-        assertThat(planned().fails(9, Verdict.WRONG_ANSWER, 99, 100, "").ends(40).points())
+        assertThat(planned()
+                        .fails(9, Verdict.WRONG_ANSWER, 99, 100, "")
+                        .ends(40)
+                        .points())
                 .isEqualTo(4);
         is(
-                planned().takesHint(4).takesHint(5).takesHint(6).solves(9, LINEAR).ends(9),
+                planned()
+                        .takesHint(4)
+                        .takesHint(5)
+                        .takesHint(6)
+                        .solves(9, LINEAR)
+                        .ends(9),
                 4,
                 Grade.STRONG_NO,
                 "Accepted, but only after 3 hints.");
@@ -257,11 +247,7 @@ class CodingScoreTest {
         }
 
         assertThat(five.solves(10, LINEAR).ends(11).points()).isEqualTo(18);
-        is(
-                six.solves(10, LINEAR).ends(11),
-                4,
-                Grade.STRONG_NO,
-                "Accepted, but only after 6 wrong answers.");
+        is(six.solves(10, LINEAR).ends(11), 4, Grade.STRONG_NO, "Accepted, but only after 6 wrong answers.");
     }
 
     @Test
@@ -273,12 +259,16 @@ class CodingScoreTest {
     @Test
     void slowCodeIsANoUnlessItOnlyHasALogFactor() {
         is(
-                medium().plans(2, "Try every pair.", QUADRATIC).solves(5, QUADRATIC).ends(6),
+                medium().plans(2, "Try every pair.", QUADRATIC)
+                        .solves(5, QUADRATIC)
+                        .ends(6),
                 8,
                 Grade.NO,
                 "It takes O(n²), and O(n) is possible.");
         is(
-                medium().plans(2, "Use a heap.", LINEARITHMIC).solves(5, LINEARITHMIC).ends(6),
+                medium().plans(2, "Use a heap.", LINEARITHMIC)
+                        .solves(5, LINEARITHMIC)
+                        .ends(6),
                 18,
                 Grade.YES,
                 "It takes O(n log n), and O(n) is possible.");
@@ -286,12 +276,11 @@ class CodingScoreTest {
 
     @Test
     void wordsAndHintsAfterTheVerdictChangeNothing() {
-        Score score =
-                medium().plans(2, "One pass.", CONSTANT)
-                        .solves(5, LINEAR)
-                        .plans(6, "One pass.", LINEAR)
-                        .takesHint(7)
-                        .ends(8);
+        Score score = medium().plans(2, "One pass.", CONSTANT)
+                .solves(5, LINEAR)
+                .plans(6, "One pass.", LINEAR)
+                .takesHint(7)
+                .ends(8);
 
         is(score, 19, Grade.STRONG_YES, "You said O(1). Your code takes O(n).");
     }
@@ -307,9 +296,16 @@ class CodingScoreTest {
 
     @Test
     void codeThatRanAndFailedCountsHoweverEarlyTheRoundEnds() {
-        assertThat(planned().fails(1, Verdict.TIME_LIMIT_EXCEEDED, 80, 99, "").ends(2).vote())
+        assertThat(planned()
+                        .fails(1, Verdict.TIME_LIMIT_EXCEEDED, 80, 99, "")
+                        .ends(2)
+                        .vote())
                 .contains(Grade.STRONG_NO);
-        assertThat(planned().fails(1, Verdict.COMPILE_ERROR, 0, 0, "No.").ends(2).vote()).isEmpty();
+        assertThat(planned()
+                        .fails(1, Verdict.COMPILE_ERROR, 0, 0, "No.")
+                        .ends(2)
+                        .vote())
+                .isEmpty();
     }
 
     @Test
@@ -331,11 +327,7 @@ class CodingScoreTest {
         Interview interview = planned().solves(9, LINEAR);
         interview.asked = Questioned.NOT_UNDERSTOOD;
 
-        is(
-                interview.ends(10),
-                19,
-                Grade.STRONG_YES,
-                "You asked, but the interviewer didn't understand you.");
+        is(interview.ends(10), 19, Grade.STRONG_YES, "You asked, but the interviewer didn't understand you.");
     }
 
     @Test

@@ -42,18 +42,15 @@ class CommitteeTest {
             "strong-no, strong-no"
         })
         void votesByItsCriteria(String grades, String vote) {
-            assertThat(
-                            RoundVote.of(
-                                    Stream.of(grades.split(" ", -1))
-                                            .map(g -> Grade.of(g).orElseThrow())
-                                            .toList()))
+            assertThat(RoundVote.of(Stream.of(grades.split(" ", -1))
+                            .map(g -> Grade.of(g).orElseThrow())
+                            .toList()))
                     .isEqualTo(Grade.of(vote).orElseThrow());
         }
 
         @Test
         void withoutGradesHasNoVote() {
-            assertThatThrownBy(() -> RoundVote.of(List.of()))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> RoundVote.of(List.of())).isInstanceOf(IllegalArgumentException.class);
         }
     }
 
@@ -99,12 +96,10 @@ class CommitteeTest {
 
     @Test
     void failedScreenStillSaysWhatTheOnsiteWasWorth() {
-        assertThat(
-                        Committee.decide(Rounds.votes("screen:coding=no, coding=yes, design=yes"))
-                                .reasons()
-                                .getLast())
-                .isEqualTo(
-                        "Based on the onsite alone, the decision would be \"Hire\". Every round voted to hire you.");
+        assertThat(Committee.decide(Rounds.votes("screen:coding=no, coding=yes, design=yes"))
+                        .reasons()
+                        .getLast())
+                .isEqualTo("Based on the onsite alone, the decision would be \"Hire\". Every round voted to hire you.");
     }
 
     @Test
@@ -119,11 +114,7 @@ class CommitteeTest {
                     continue;
                 }
                 List<RoundVote> raised = new ArrayList<>(votes);
-                raised.set(
-                        better,
-                        new RoundVote(
-                                votes.get(better).round(),
-                                Optional.of(GRADES.get(grade.rank() + 1))));
+                raised.set(better, new RoundVote(votes.get(better).round(), Optional.of(GRADES.get(grade.rank() + 1))));
                 int number = better + 1;
                 assertThat(Committee.decide(raised).outcome())
                         .as(() -> votes + " with a better round " + number)
@@ -156,14 +147,9 @@ class CommitteeTest {
         for (int number = 1; number <= rounds; number++) {
             RoundType type = TYPES.get(random.nextInt(TYPES.size()));
             Phase phase = number <= screens ? Phase.SCREEN : Phase.ONSITE;
-            votes.add(
-                    new RoundVote(
-                            new LoopRound(
-                                    number,
-                                    Rounds.round(phase, type, random.nextInt(8) == 0),
-                                    List.of(),
-                                    List.of()),
-                            Optional.of(GRADES.get(random.nextInt(4)))));
+            votes.add(new RoundVote(
+                    new LoopRound(number, Rounds.round(phase, type, random.nextInt(8) == 0), List.of(), List.of()),
+                    Optional.of(GRADES.get(random.nextInt(4)))));
         }
         return votes;
     }

@@ -33,39 +33,32 @@ final class Content {
     static List<Exercise> exercises() {
         List<Exercise> exercises = new ArrayList<>();
         for (Problem problem : CATALOG.problems().values()) {
-            exercises.add(
-                    exercise(
-                            ExerciseId.problem(problem.slug()),
-                            problem.difficulty(),
-                            problem.category().id(),
-                            problem.topics(),
-                            RoundType.CODING,
-                            RoundType.DEBUGGING));
+            exercises.add(exercise(
+                    ExerciseId.problem(problem.slug()),
+                    problem.difficulty(),
+                    problem.category().id(),
+                    problem.topics(),
+                    RoundType.CODING,
+                    RoundType.DEBUGGING));
         }
         for (Question question : INTERVIEW.questions().questions().values()) {
-            exercises.add(
-                    exercise(
-                            ExerciseId.question(question.slug()),
-                            question.difficulty(),
-                            question.theme(),
-                            List.of(question.theme()),
-                            question.round()));
+            exercises.add(exercise(
+                    ExerciseId.question(question.slug()),
+                    question.difficulty(),
+                    question.theme(),
+                    List.of(question.theme()),
+                    question.round()));
         }
         // The coach can't read these, and only needs to know that there are some.
         for (String slug : List.of("payouts", "seats")) {
             var id = new ExerciseId("assisted", new Slug(slug));
-            exercises.add(
-                    exercise(id, Difficulty.MEDIUM, "assisted", List.of(), RoundType.ASSISTED));
+            exercises.add(exercise(id, Difficulty.MEDIUM, "assisted", List.of(), RoundType.ASSISTED));
         }
         return exercises;
     }
 
     private static Exercise exercise(
-            ExerciseId id,
-            Difficulty difficulty,
-            String group,
-            List<String> topics,
-            RoundType... rounds) {
+            ExerciseId id, Difficulty difficulty, String group, List<String> topics, RoundType... rounds) {
         return new Exercise(
                 id,
                 id.slug().text(),

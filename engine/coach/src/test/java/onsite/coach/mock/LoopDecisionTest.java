@@ -29,7 +29,8 @@ class LoopDecisionTest {
 
     @Test
     void measuredRoundsAreEnoughForANo() {
-        assertThat(LoopDecision.of(Rounds.votes("coding=no, design=no"), TALK, 0).outcome())
+        assertThat(LoopDecision.of(Rounds.votes("coding=no, design=no"), TALK, 0)
+                        .outcome())
                 .isEqualTo(Outcome.NO_HIRE);
     }
 
@@ -38,9 +39,7 @@ class LoopDecisionTest {
         Decision decision = LoopDecision.of(PASSED, List.of(), 1);
 
         assertThat(decision.outcome()).isEqualTo(Outcome.UNDECIDED);
-        assertThat(decision.reasons())
-                .containsExactly("1 of 3 rounds doesn't count.", "Every graded round was a yes.");
-        assertThat(LoopDecision.of(List.of(), List.of(), 3).reasons())
-                .containsExactly("3 of 3 rounds don't count.");
+        assertThat(decision.reasons()).containsExactly("1 of 3 rounds doesn't count.", "Every graded round was a yes.");
+        assertThat(LoopDecision.of(List.of(), List.of(), 3).reasons()).containsExactly("3 of 3 rounds don't count.");
     }
 }

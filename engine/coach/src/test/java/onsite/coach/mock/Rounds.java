@@ -50,14 +50,9 @@ final class Rounds {
             Phase phase = name.startsWith("screen:") ? Phase.SCREEN : Phase.ONSITE;
             RoundType type =
                     RoundType.of(name.replace("screen:", "").replace("!", "")).orElseThrow();
-            votes.add(
-                    new RoundVote(
-                            new LoopRound(
-                                    votes.size() + 1,
-                                    round(phase, type, name.endsWith("!")),
-                                    List.of(),
-                                    List.of()),
-                            Grade.of(sides[1])));
+            votes.add(new RoundVote(
+                    new LoopRound(votes.size() + 1, round(phase, type, name.endsWith("!")), List.of(), List.of()),
+                    Grade.of(sides[1])));
         }
         return votes;
     }

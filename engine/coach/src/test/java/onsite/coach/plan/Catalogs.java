@@ -16,24 +16,23 @@ import onsite.exercise.interview.RoundType;
 
 /// Catalogs to plan from.
 final class Catalogs {
-    private static final List<String> TOPICS =
-            List.of(
-                    "arrays",
-                    "hash-map",
-                    "two-pointers",
-                    "recursion",
-                    "linked-list",
-                    "sorting",
-                    "binary-search",
-                    "trees",
-                    "heap",
-                    "graphs",
-                    "shortest-path",
-                    "bits",
-                    "dynamic-programming",
-                    "bitmask-dp",
-                    "trie",
-                    "greedy");
+    private static final List<String> TOPICS = List.of(
+            "arrays",
+            "hash-map",
+            "two-pointers",
+            "recursion",
+            "linked-list",
+            "sorting",
+            "binary-search",
+            "trees",
+            "heap",
+            "graphs",
+            "shortest-path",
+            "bits",
+            "dynamic-programming",
+            "bitmask-dp",
+            "trie",
+            "greedy");
 
     private Catalogs() {}
 
@@ -48,13 +47,12 @@ final class Catalogs {
         add(exercises, "medium", Difficulty.MEDIUM, 70, 35);
         add(exercises, "hard", Difficulty.HARD, 25, 55);
         for (int i = 0; i < 12; i++) {
-            exercises.add(
-                    Made.exercise(
-                            ExerciseId.question(new Slug("design-" + i)),
-                            Difficulty.MEDIUM,
-                            RoundType.DESIGN,
-                            60,
-                            Optional.empty()));
+            exercises.add(Made.exercise(
+                    ExerciseId.question(new Slug("design-" + i)),
+                    Difficulty.MEDIUM,
+                    RoundType.DESIGN,
+                    60,
+                    Optional.empty()));
         }
         List<Exercise> cards = new ArrayList<>();
         for (int i = 0; i < 180; i++) {
@@ -63,16 +61,14 @@ final class Catalogs {
         return new PlanCatalog(exercises, cards, Map.of());
     }
 
-    private static void add(
-            List<Exercise> exercises, String name, Difficulty difficulty, int count, int minutes) {
+    private static void add(List<Exercise> exercises, String name, Difficulty difficulty, int count, int minutes) {
         for (int i = 0; i < count; i++) {
-            exercises.add(
-                    Made.problem(
-                            name + "-" + i,
-                            difficulty,
-                            minutes,
-                            TOPICS.get(i % TOPICS.size()),
-                            TOPICS.get(i * 7 % TOPICS.size())));
+            exercises.add(Made.problem(
+                    name + "-" + i,
+                    difficulty,
+                    minutes,
+                    TOPICS.get(i % TOPICS.size()),
+                    TOPICS.get(i * 7 % TOPICS.size())));
         }
     }
 
@@ -86,18 +82,13 @@ final class Catalogs {
             for (int j = 0; j < of.length; j++) {
                 of[j] = "t" + random.nextInt(topics);
             }
-            exercises.add(
-                    Made.exercise(
-                            ExerciseId.problem(new Slug("e" + i)),
-                            any(random, Difficulty.values()),
-                            random.nextInt(5) > 0
-                                    ? RoundType.CODING
-                                    : any(random, RoundType.values()),
-                            random.nextInt(5, 120),
-                            random.nextInt(10) == 0
-                                    ? Optional.of("https://example.org/" + i)
-                                    : Optional.empty(),
-                            of));
+            exercises.add(Made.exercise(
+                    ExerciseId.problem(new Slug("e" + i)),
+                    any(random, Difficulty.values()),
+                    random.nextInt(5) > 0 ? RoundType.CODING : any(random, RoundType.values()),
+                    random.nextInt(5, 120),
+                    random.nextInt(10) == 0 ? Optional.of("https://example.org/" + i) : Optional.empty(),
+                    of));
         }
         List<Exercise> cards = new ArrayList<>();
         int cardCount = random.nextInt(0, 200);

@@ -69,9 +69,7 @@ class PlannerTest {
     void nothingIsNewWhileFailedProblemsWait() {
         Map<ExerciseId, Past> failed = new HashMap<>();
         for (int i = 0; i < 6; i++) {
-            failed.put(
-                    ExerciseId.problem(new Slug("medium-" + i)),
-                    new Past(TODAY.minusDays(5), 0, true));
+            failed.put(ExerciseId.problem(new Slug("medium-" + i)), new Past(TODAY.minusDays(5), 0, true));
         }
 
         Plan plan = plan(42, 120, past(TODAY.minusDays(10), failed));
@@ -85,8 +83,10 @@ class PlannerTest {
 
         Plan plan = plan(42, 120, past(TODAY.minusDays(10), solved));
 
-        assertThat(sessions(plan, Kind.NEW)).noneMatch(session -> session.items().contains(EASY));
-        assertThat(sessions(plan, Kind.REVIEW)).anyMatch(session -> session.items().contains(EASY));
+        assertThat(sessions(plan, Kind.NEW))
+                .noneMatch(session -> session.items().contains(EASY));
+        assertThat(sessions(plan, Kind.REVIEW))
+                .anyMatch(session -> session.items().contains(EASY));
     }
 
     @Test
@@ -104,7 +104,8 @@ class PlannerTest {
         Plan plan = (Plan) Planner.plan(target(21, 60), catalog, history, TODAY);
 
         List<Session> fresh = sessions(plan, Kind.NEW);
-        long weak = fresh.stream().filter(each -> each.title().startsWith("weak")).count();
+        long weak =
+                fresh.stream().filter(each -> each.title().startsWith("weak")).count();
         assertThat(weak).isGreaterThan(fresh.size() * 6L / 10);
     }
 
@@ -118,9 +119,8 @@ class PlannerTest {
         assertThat(late.days()).allMatch(day -> day.minutes() <= 120);
         assertThat(late.planned().medium()).isLessThan(all.planned().medium());
         assertThat(late.gaveWay().getFirst())
-                .isEqualTo(
-                        "You missed 14 of 14 study days. The days ahead don't get longer: you still"
-                                + " practice 2 hours a day.");
+                .isEqualTo("You missed 14 of 14 study days. The days ahead don't get longer: you still"
+                        + " practice 2 hours a day.");
     }
 
     @Test
@@ -137,7 +137,8 @@ class PlannerTest {
     void whatIsGoneIsNotPlanned() {
         var gone = ExerciseId.problem(new Slug("gone"));
 
-        assertThat(plan(9, 60, past(TODAY, Map.of(gone, new Past(TODAY, 1, false)))).days())
+        assertThat(plan(9, 60, past(TODAY, Map.of(gone, new Past(TODAY, 1, false))))
+                        .days())
                 .allMatch(day ->
                         day.sessions().stream().noneMatch(each -> each.items().contains(gone)));
     }
@@ -150,9 +151,7 @@ class PlannerTest {
     @Test
     void ownExercisesKeepTheirLinks() {
         var link = Optional.of("https://example.org/two-sum");
-        var own =
-                Made.exercise(
-                        ExerciseId.own("two-sum"), Difficulty.EASY, RoundType.CODING, 20, link);
+        var own = Made.exercise(ExerciseId.own("two-sum"), Difficulty.EASY, RoundType.CODING, 20, link);
         var catalog = new PlanCatalog(List.of(own), List.of(), Map.of());
 
         Plan plan = (Plan) Planner.plan(target(9, 60), catalog, Catalogs.nothingDone(TODAY), TODAY);

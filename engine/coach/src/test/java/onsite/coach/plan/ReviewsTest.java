@@ -35,8 +35,8 @@ class ReviewsTest {
                 past.put(all.get(i).id(), new Past(on, random.nextInt(4), i % 7 == 0));
             }
         }
-        List<Exercise> done =
-                new ArrayList<>(all.stream().filter(each -> past.containsKey(each.id())).toList());
+        List<Exercise> done = new ArrayList<>(
+                all.stream().filter(each -> past.containsKey(each.id())).toList());
         var reviews = new Reviews(all, Map.copyOf(past));
 
         for (LocalDate day : START.datesUntil(START.plusDays(40)).toList()) {
@@ -50,10 +50,7 @@ class ReviewsTest {
             if (!done.contains(next)) {
                 done.add(next);
             }
-            past.merge(
-                    next.id(),
-                    new Past(day, 1, false),
-                    (before, _) -> new Past(day, before.times() + 1, false));
+            past.merge(next.id(), new Past(day, 1, false), (before, _) -> new Past(day, before.times() + 1, false));
         }
     }
 
@@ -88,19 +85,17 @@ class ReviewsTest {
         return done.stream()
                 .filter(each -> Minutes.isCoding(each) && isRested(each, day, 10))
                 .filter(each -> at(each).times() < (Minutes.isEasy(each) ? 2 : 3))
-                .sorted(
-                        Comparator.comparing((Exercise each) -> latest(each).isBefore(day))
-                                .thenComparing(each -> at(each).times() != 1)
-                                .thenComparing(this::latest))
+                .sorted(Comparator.comparing((Exercise each) -> latest(each).isBefore(day))
+                        .thenComparing(each -> at(each).times() != 1)
+                        .thenComparing(this::latest))
                 .toList();
     }
 
     private List<Exercise> again(List<Exercise> done, LocalDate day) {
         return done.stream()
                 .filter(each -> isRested(each, day, 7))
-                .sorted(
-                        Comparator.comparingInt((Exercise each) -> at(each).times())
-                                .thenComparing(each -> at(each).on()))
+                .sorted(Comparator.comparingInt((Exercise each) -> at(each).times())
+                        .thenComparing(each -> at(each).on()))
                 .toList();
     }
 }

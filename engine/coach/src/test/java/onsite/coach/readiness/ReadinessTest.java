@@ -25,23 +25,21 @@ class ReadinessTest {
             new Demand(Discipline.CODING, Map.of("arrays", 3.0, "trees", 2.0, "graphs", 1.0));
 
     private static TopicMastery known(Beta now, Beta refreshed, String... fading) {
-        return new TopicMastery(now, refreshed, 5, Stream.of(fading).map(ExerciseId::of).toList());
+        return new TopicMastery(
+                now, refreshed, 5, Stream.of(fading).map(ExerciseId::of).toList());
     }
 
     private static Map<String, TopicMastery> solid(int exercises) {
         Map<String, TopicMastery> all = new HashMap<>();
-        CODING.weights()
-                .keySet()
-                .forEach(topic -> {
-                    Beta belief = Mastery.PRIOR.and(0.95, exercises);
-                    all.put(topic, known(belief, belief));
-                });
+        CODING.weights().keySet().forEach(topic -> {
+            Beta belief = Mastery.PRIOR.and(0.95, exercises);
+            all.put(topic, known(belief, belief));
+        });
         return all;
     }
 
     private static MockResult mock(double predicted, double outcome, int daysAgo) {
-        return new MockResult(
-                Discipline.CODING, predicted, outcome, NOW.minus(Duration.ofDays(daysAgo)));
+        return new MockResult(Discipline.CODING, predicted, outcome, NOW.minus(Duration.ofDays(daysAgo)));
     }
 
     @Test
@@ -51,9 +49,8 @@ class ReadinessTest {
         assertThat(coding.chance()).isCloseTo(0.3, within(1e-9));
         assertThat(coding.high() - coding.low()).isGreaterThan(0.4);
         assertThat(coding.reason())
-                .isEqualTo(
-                        "You've practiced 0 of 3 topics. You haven't done a mock round yet, so the range"
-                                + " is wide.");
+                .isEqualTo("You've practiced 0 of 3 topics. You haven't done a mock round yet, so the range"
+                        + " is wide.");
     }
 
     @Test
@@ -70,8 +67,7 @@ class ReadinessTest {
     void mocksPutItRightAndMakeItSurer() {
         RoundReadiness before = Readiness.of(CODING, solid(20), List.of(), NOW);
         double predicted = before.practice();
-        List<MockResult> failed =
-                List.of(mock(predicted, 0, 3), mock(predicted, 1 / 3.0, 2), mock(predicted, 0, 1));
+        List<MockResult> failed = List.of(mock(predicted, 0, 3), mock(predicted, 1 / 3.0, 2), mock(predicted, 0, 1));
         RoundReadiness after = Readiness.of(CODING, solid(20), failed, NOW);
         List<MockResult> asForeseen = List.of(mock(0.5, 0, 3), mock(0.5, 1, 2));
 
@@ -79,8 +75,7 @@ class ReadinessTest {
         assertThat(after.practice()).isEqualTo(before.practice());
         assertThat(after.reason()).endsWith("Your 3 mock rounds went worse than expected.");
         assertThat(Calibration.of(asForeseen, NOW).shift()).isCloseTo(0, within(0.05));
-        assertThat(Calibration.of(asForeseen, NOW).variance())
-                .isLessThan(Calibration.PRIOR_VARIANCE);
+        assertThat(Calibration.of(asForeseen, NOW).variance()).isLessThan(Calibration.PRIOR_VARIANCE);
     }
 
     @Test
@@ -120,8 +115,7 @@ class ReadinessTest {
         RoundReadiness coding = Readiness.of(CODING, mastery, List.of(), NOW);
 
         assertThat(coding.raises()).hasSize(3);
-        assertThat(coding.raises().getFirst().sentence())
-                .startsWith("arrays: review 2 exercises before you forget (+");
+        assertThat(coding.raises().getFirst().sentence()).startsWith("arrays: review 2 exercises before you forget (+");
         assertThat(coding.raises())
                 .extracting(Raise::gain)
                 .isSortedAccordingTo(java.util.Comparator.reverseOrder())
@@ -129,8 +123,7 @@ class ReadinessTest {
     }
 
     private static RoundReadiness round(Discipline discipline, double chance, int practiced) {
-        return new RoundReadiness(
-                discipline, chance, chance, chance, chance, practiced, 0, "", List.of());
+        return new RoundReadiness(discipline, chance, chance, chance, chance, practiced, 0, "", List.of());
     }
 
     @Test
@@ -142,12 +135,9 @@ class ReadinessTest {
         assertThat(Readiness.summary(List.of(design, coding), Set.of()))
                 .containsExactly("Coding is on track.", "System design needs the most work.");
         assertThat(Readiness.summary(List.of(behavioral, design, coding), Set.of()))
-                .containsExactly(
-                        "Coding is on track.", "You haven't tried behavioral questions yet.");
-        assertThat(Readiness.summary(List.of(design), Set.of()))
-                .containsExactly("System design needs the most work.");
-        assertThat(Readiness.summary(List.of(coding), Set.of()))
-                .containsExactly("You're on track.", "Keep it up.");
+                .containsExactly("Coding is on track.", "You haven't tried behavioral questions yet.");
+        assertThat(Readiness.summary(List.of(design), Set.of())).containsExactly("System design needs the most work.");
+        assertThat(Readiness.summary(List.of(coding), Set.of())).containsExactly("You're on track.", "Keep it up.");
         assertThat(Readiness.summary(List.of(behavioral), Set.of()))
                 .containsExactly("Finish an exercise to see where you stand.");
     }
@@ -167,17 +157,14 @@ class ReadinessTest {
     @Test
     void aLoopShowsItsWeakestRoundFirst() {
         var design = new Demand(Discipline.DESIGN, Map.of("caching", 1.0));
-        List<RoundReadiness> rounds =
-                Readiness.ofLoop(
-                        List.of(Discipline.CODING, Discipline.DESIGN, Discipline.DOMAIN),
-                        Map.of(Discipline.CODING, CODING, Discipline.DESIGN, design),
-                        solid(20),
-                        List.of(),
-                        NOW);
+        List<RoundReadiness> rounds = Readiness.ofLoop(
+                List.of(Discipline.CODING, Discipline.DESIGN, Discipline.DOMAIN),
+                Map.of(Discipline.CODING, CODING, Discipline.DESIGN, design),
+                solid(20),
+                List.of(),
+                NOW);
 
-        assertThat(rounds)
-                .extracting(RoundReadiness::discipline)
-                .containsExactly(Discipline.DESIGN, Discipline.CODING);
+        assertThat(rounds).extracting(RoundReadiness::discipline).containsExactly(Discipline.DESIGN, Discipline.CODING);
         assertThat(rounds.getFirst().range()).matches("System design: \\d+–\\d+%");
     }
 }

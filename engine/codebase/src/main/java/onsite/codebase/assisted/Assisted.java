@@ -101,13 +101,11 @@ public record Assisted(
     public SortedMap<String, String> own(Map<String, String> files) {
         var own = new TreeMap<>(files);
         own.keySet()
-                .removeIf(name ->
-                        !(name.endsWith("." + about.language().extension())
-                                        || program.containsKey(name))
-                                || tests.containsKey(name)
-                                || hidden.containsKey(name)
-                                || name.equals(dialect().runner())
-                                || name.equals(dialect().question()));
+                .removeIf(name -> !(name.endsWith("." + about.language().extension()) || program.containsKey(name))
+                        || tests.containsKey(name)
+                        || hidden.containsKey(name)
+                        || name.equals(dialect().runner())
+                        || name.equals(dialect().question()));
         return own;
     }
 
@@ -129,11 +127,9 @@ public record Assisted(
     public List<Proposal> reference() {
         return proposals.stream()
                 .filter(each -> each.isRight() && !each.isTest())
-                .filter(each ->
-                        proposals.stream()
-                                .takeWhile(other -> !other.id().equals(each.id()))
-                                .noneMatch(other ->
-                                        other.isRight() && other.task().equals(each.task())))
+                .filter(each -> proposals.stream()
+                        .takeWhile(other -> !other.id().equals(each.id()))
+                        .noneMatch(other -> other.isRight() && other.task().equals(each.task())))
                 .toList();
     }
 

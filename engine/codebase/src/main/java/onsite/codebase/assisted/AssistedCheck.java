@@ -34,8 +34,7 @@ public final class AssistedCheck {
     }
 
     /// @param depth for `SOLUTIONS`, only the reference solution of each stage runs
-    public static Proof of(Assisted exercise, Workshop workshop, CheckDepth depth)
-            throws InterruptedException {
+    public static Proof of(Assisted exercise, Workshop workshop, CheckDepth depth) throws InterruptedException {
         var check = new AssistedCheck(exercise);
         check.read();
         if (check.mistakes.isEmpty()) {
@@ -63,8 +62,7 @@ public final class AssistedCheck {
         for (Explanation each : exercise.about().explanations()) {
             require(
                     each.in(exercise.program().getOrDefault(each.file(), "")).isPresent(),
-                    "Exactly one line of %s has to contain '%s'."
-                            .formatted(each.file(), each.at()));
+                    "Exactly one line of %s has to contain '%s'.".formatted(each.file(), each.at()));
         }
         var ids = new HashSet<String>();
         for (Proposal proposal : exercise.proposals()) {
@@ -84,8 +82,7 @@ public final class AssistedCheck {
                         ? proposal.isRight()
                         : exercise.reference().stream()
                                 .anyMatch(each ->
-                                        each.task().equals(proposal.task())
-                                                && each.stage() == proposal.stage()),
+                                        each.task().equals(proposal.task()) && each.stage() == proposal.stage()),
                 id + "its task needs a right proposal in the same stage.");
         for (Proposal.Replacement edit : proposal.edits()) {
             require(
@@ -99,7 +96,8 @@ public final class AssistedCheck {
         for (String line : proposal.lines()) {
             require(
                     proposal.edits().stream()
-                            .flatMap(edit -> (edit.replace().text() + edit.with().text()).lines())
+                            .flatMap(
+                                    edit -> (edit.replace().text() + edit.with().text()).lines())
                             .anyMatch(each -> each.contains(line)),
                     id + "no line of its edits contains '" + line + "'.");
         }
@@ -125,8 +123,7 @@ public final class AssistedCheck {
             int hidden = given.failed(Source.HIDDEN).size();
             claim(
                     given.trouble().isEmpty() && visible > 0 && hidden > 0,
-                    "stage %s: as given, fails visible and hidden tests (%s and %s)"
-                            .formatted(stage, visible, hidden),
+                    "stage %s: as given, fails visible and hidden tests (%s and %s)".formatted(stage, visible, hidden),
                     given);
             for (Proposal proposal : exercise.proposals()) {
                 if (proposal.stage() == stage) {
@@ -182,8 +179,7 @@ public final class AssistedCheck {
         }
     }
 
-    private TestRun all(Tester tester, Map<String, String> files, int stage)
-            throws IOException, InterruptedException {
+    private TestRun all(Tester tester, Map<String, String> files, int stage) throws IOException, InterruptedException {
         TestRun run = runs.get(List.of(files, stage));
         if (run == null) {
             run = tester.all(files, stage);
@@ -197,11 +193,10 @@ public final class AssistedCheck {
             proved.add(claim);
             return;
         }
-        String failures =
-                run.results().stream()
-                        .filter(each -> !each.passed())
-                        .map(each -> "\n  fails \"%s\": %s".formatted(each.name(), each.message()))
-                        .collect(Collectors.joining());
+        String failures = run.results().stream()
+                .filter(each -> !each.passed())
+                .map(each -> "\n  fails \"%s\": %s".formatted(each.name(), each.message()))
+                .collect(Collectors.joining());
         mistakes.add(
                 "Not true: " + claim + run.trouble().map(why -> "\n  " + why).orElse(failures));
     }

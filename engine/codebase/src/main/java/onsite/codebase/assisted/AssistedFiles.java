@@ -75,9 +75,7 @@ public record AssistedFiles(List<Assisted> all, List<Diagnostic> diagnostics) {
         }
 
         Optional<Assisted> read(Slug slug, Folder folder) throws UnreadableException {
-            Optional<About> read =
-                    binder().range("minutes", 5, 90)
-                            .read(text(folder, "exercise.yaml"), About.class);
+            Optional<About> read = binder().range("minutes", 5, 90).read(text(folder, "exercise.yaml"), About.class);
             if (read.isEmpty()) {
                 return Optional.empty();
             }
@@ -91,15 +89,13 @@ public record AssistedFiles(List<Assisted> all, List<Diagnostic> diagnostics) {
                 requireTests("hidden/", stage.hidden(), hidden);
             }
             String readme = text(folder, "program/README.md");
-            List<Proposal> proposals =
-                    binder().key("task", "for")
-                            .range("stage", 1, about.stages().size())
-                            .usual("lines", List.of())
-                            .usual("or", List.of())
-                            .usual("replace", new Code(""))
-                            .readList(text(folder, "proposals.yaml"), Proposal.class);
-            return Optional.of(
-                    new Assisted(slug, about, readme, program, tests, hidden, proposals));
+            List<Proposal> proposals = binder().key("task", "for")
+                    .range("stage", 1, about.stages().size())
+                    .usual("lines", List.of())
+                    .usual("or", List.of())
+                    .usual("replace", new Code(""))
+                    .readList(text(folder, "proposals.yaml"), Proposal.class);
+            return Optional.of(new Assisted(slug, about, readme, program, tests, hidden, proposals));
         }
 
         private Binder binder() {
@@ -112,8 +108,7 @@ public record AssistedFiles(List<Assisted> all, List<Diagnostic> diagnostics) {
             }
         }
 
-        private Map<String, String> files(Folder folder, String name, About about)
-                throws UnreadableException {
+        private Map<String, String> files(Folder folder, String name, About about) throws UnreadableException {
             file = name;
             return Codebase.read(about.language(), folder.folder(name)).files();
         }

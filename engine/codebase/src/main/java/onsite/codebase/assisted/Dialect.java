@@ -19,24 +19,12 @@ import onsite.exercise.Language;
 /// @param ownTestsStarter what it contains at first
 /// @param question the file that Onsite writes to answer a question
 public record Dialect(
-        Language language,
-        String runner,
-        String entry,
-        String ownTests,
-        String ownTestsStarter,
-        String question) {
-    private static final Pattern TEST =
-            Pattern.compile("(?m)^\\s*(?:Check\\.|@)?test\\(\\s*\"([^\"\\\\]+)\"");
+        Language language, String runner, String entry, String ownTests, String ownTestsStarter, String question) {
+    private static final Pattern TEST = Pattern.compile("(?m)^\\s*(?:Check\\.|@)?test\\(\\s*\"([^\"\\\\]+)\"");
 
     public static Dialect of(Language language) {
         return switch (language) {
-            case JAVA ->
-                    new Dialect(
-                            language,
-                            "Check.java",
-                            "Check",
-                            "MyTests.java",
-                            """
+            case JAVA -> new Dialect(language, "Check.java", "Check", "MyTests.java", """
                             import java.time.*;
                             import java.util.*;
 
@@ -45,34 +33,19 @@ public record Dialect(
                                     // Your tests go here.
                                 }
                             }
-                            """,
-                            "OnsiteQuestion.java");
-            case PYTHON ->
-                    new Dialect(
-                            language,
-                            "check.py",
-                            "check.py",
-                            "my_tests.py",
-                            """
+                            """, "OnsiteQuestion.java");
+            case PYTHON -> new Dialect(language, "check.py", "check.py", "my_tests.py", """
                             from check import equal, fails, quick, test, that, together
 
                             # Your tests go here.
-                            """,
-                            "onsite_question.py");
-            case GO ->
-                    new Dialect(
-                            language,
-                            "check.go",
-                            "check.go",
-                            "my_tests.go",
-                            """
+                            """, "onsite_question.py");
+            case GO -> new Dialect(language, "check.go", "check.go", "my_tests.go", """
                             package main
 
                             func init() {
                             \t// Your tests go here.
                             }
-                            """,
-                            "onsite_question.go");
+                            """, "onsite_question.go");
         };
     }
 
@@ -94,8 +67,7 @@ public record Dialect(
     /// @param fixtures the names of the files that help tests
     String asking(String code, Collection<String> fixtures) {
         return switch (language) {
-            case JAVA ->
-                    """
+            case JAVA -> """
                     import java.time.*;
                     import java.util.*;
                     final class OnsiteQuestion {
@@ -105,18 +77,16 @@ public record Dialect(
                             });
                         }
                     }
-                    """
-                            .formatted(code);
+                    """.formatted(code);
             case PYTHON ->
-                    fixtures.stream()
-                                    .filter(name -> name.endsWith(".py"))
-                                    .map(name -> "from " + name.replace(".py", "") + " import *\n")
-                                    .collect(Collectors.joining())
-                            + "import check\ndef _question():\n"
-                            + code.indent(4)
-                            + "check.answer('question', _question)\n";
-            case GO ->
-                    """
+                fixtures.stream()
+                                .filter(name -> name.endsWith(".py"))
+                                .map(name -> "from " + name.replace(".py", "") + " import *\n")
+                                .collect(Collectors.joining())
+                        + "import check\ndef _question():\n"
+                        + code.indent(4)
+                        + "check.answer('question', _question)\n";
+            case GO -> """
                     package main
                     import ("fmt"; "time")
                     var _, _ = fmt.Sprint, time.Second
@@ -125,8 +95,7 @@ public record Dialect(
                     %s
                     })
                     }
-                    """
-                            .formatted(code);
+                    """.formatted(code);
         };
     }
 }

@@ -20,8 +20,9 @@ public record Explanation(String file, String at, String says) {
     /// exactly one line matches.
     public Optional<Method> in(String text) {
         List<String> lines = text.lines().toList();
-        int[] found =
-                IntStream.range(0, lines.size()).filter(i -> lines.get(i).contains(at)).toArray();
+        int[] found = IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).contains(at))
+                .toArray();
         if (found.length != 1) {
             return Optional.empty();
         }

@@ -10,8 +10,7 @@ import onsite.exercise.Judgement.CompilerMessage;
 ///   the candidate's own
 /// @param trouble why tests didn't run, in a sentence
 /// @param messages where the trouble is
-public record TestRun(
-        List<Result> results, Optional<String> trouble, List<CompilerMessage> messages) {
+public record TestRun(List<Result> results, Optional<String> trouble, List<CompilerMessage> messages) {
     public enum Source {
         VISIBLE,
         HIDDEN,
@@ -20,8 +19,7 @@ public record TestRun(
 
     /// @param message why it failed
     /// @param printed empty for a hidden test
-    public record Result(
-            Source source, String name, boolean passed, String message, String printed) {}
+    public record Result(Source source, String name, boolean passed, String message, String printed) {}
 
     public TestRun {
         results = List.copyOf(results);

@@ -32,8 +32,7 @@ import onsite.workshop.run.StandardRun;
 /// Every method throws an `IOException` if the workshop failed, or the language isn't installed.
 public record Tester(Assisted exercise, Workplace place) {
     private static final Allowance ALLOWANCE =
-            new Allowance(
-                    Duration.ofSeconds(12), Duration.ofSeconds(60), 768L << 20, 32L << 20, 48);
+            new Allowance(Duration.ofSeconds(12), Duration.ofSeconds(60), 768L << 20, 32L << 20, 48);
     private static final int SHOWN_CHARACTERS_MAX = 2_000;
     private static final int OWN_TESTS_MAX = 100;
 
@@ -43,8 +42,7 @@ public record Tester(Assisted exercise, Workplace place) {
     private record Planned(Source source, String name) {}
 
     /// The visible tests up to a stage, and the candidate's own.
-    public TestRun visible(Map<String, String> files, int stage)
-            throws IOException, InterruptedException {
+    public TestRun visible(Map<String, String> files, int stage) throws IOException, InterruptedException {
         var plan = new Plan(files, stage);
         plan.addVisible(stage);
         plan.addOwn(files);
@@ -52,8 +50,7 @@ public record Tester(Assisted exercise, Workplace place) {
     }
 
     /// The visible and the hidden tests up to a stage.
-    public TestRun all(Map<String, String> files, int stage)
-            throws IOException, InterruptedException {
+    public TestRun all(Map<String, String> files, int stage) throws IOException, InterruptedException {
         var plan = new Plan(files, stage);
         plan.addVisible(stage);
         for (Assisted.Stage each : exercise.about().stages().subList(0, stage)) {
@@ -75,11 +72,7 @@ public record Tester(Assisted exercise, Workplace place) {
         TestRun run = plan.run();
         Result result = run.results().getFirst();
         return new Result(
-                result.source(),
-                result.name(),
-                result.passed(),
-                run.trouble().orElse(result.message()),
-                "");
+                result.source(), result.name(), result.passed(), run.trouble().orElse(result.message()), "");
     }
 
     private final class Plan {
@@ -125,18 +118,12 @@ public record Tester(Assisted exercise, Workplace place) {
             var codebase = new Codebase(exercise.about().language(), code);
             switch (place.languages()
                     .of(codebase.language())
-                    .build(
-                            codebase.sources(),
-                            Optional.of(exercise.dialect().entry()),
-                            ALLOWANCE.memoryBytes())) {
+                    .build(codebase.sources(), Optional.of(exercise.dialect().entry()), ALLOWANCE.memoryBytes())) {
                 case Compilation.Rejected<StandardProgram>(var found) -> {
                     messages = found;
                     CompilerMessage first = found.getFirst();
-                    trouble =
-                            Optional.of(
-                                    "The program doesn't compile: %s:%s: %s"
-                                            .formatted(
-                                                    first.file(), first.line(), first.message()));
+                    trouble = Optional.of("The program doesn't compile: %s:%s: %s"
+                            .formatted(first.file(), first.line(), first.message()));
                 }
                 case Compilation.Done<StandardProgram>(StandardProgram program) -> {
                     try (program) {
@@ -154,22 +141,15 @@ public record Tester(Assisted exercise, Workplace place) {
         }
 
         /// Returns whether tests may be left.
-        private boolean runRest(StandardProgram program, Codebase codebase)
-                throws IOException, InterruptedException {
+        private boolean runRest(StandardProgram program, Codebase codebase) throws IOException, InterruptedException {
             int skipped = results.size();
             String mark = UUID.randomUUID().toString();
             var arguments = new ArrayList<>(List.of(String.valueOf(skipped)));
             arguments.addAll(order);
-            StandardRun run =
-                    place.runner()
-                            .run(
-                                    new Launch(
-                                            program,
-                                            arguments,
-                                            List.of(),
-                                            Optional.empty(),
-                                            ALLOWANCE),
-                                    in -> in.write(mark.getBytes(StandardCharsets.UTF_8)));
+            StandardRun run = place.runner()
+                    .run(
+                            new Launch(program, arguments, List.of(), Optional.empty(), ALLOWANCE),
+                            in -> in.write(mark.getBytes(StandardCharsets.UTF_8)));
             Optional<String> running = Optional.empty();
             String printed = "";
             String[] parts = run.output().text().split("\n" + mark + "\t", -1);
@@ -213,20 +193,17 @@ public record Tester(Assisted exercise, Workplace place) {
                 trouble = Optional.of("Onsite runs at most " + OWN_TESTS_MAX + " of your tests.");
             } else {
                 Source source = planned ? tests.get(index).source() : Source.OWN;
-                results.add(
-                        new Result(
-                                source,
-                                shown(name),
-                                passed,
-                                shown(message),
-                                source == Source.HIDDEN ? "" : shown(printed.stripTrailing())));
+                results.add(new Result(
+                        source,
+                        shown(name),
+                        passed,
+                        shown(message),
+                        source == Source.HIDDEN ? "" : shown(printed.stripTrailing())));
             }
         }
     }
 
     private static String shown(String text) {
-        return text.length() <= SHOWN_CHARACTERS_MAX
-                ? text
-                : text.substring(0, SHOWN_CHARACTERS_MAX) + "…";
+        return text.length() <= SHOWN_CHARACTERS_MAX ? text : text.substring(0, SHOWN_CHARACTERS_MAX) + "…";
     }
 }

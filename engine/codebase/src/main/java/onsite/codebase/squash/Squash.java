@@ -32,8 +32,7 @@ public record Squash(
     /// The file in which candidates keep their own tests.
     public static final String TESTS = "tests.txt";
 
-    private static final String TESTS_HELP =
-            """
+    private static final String TESTS_HELP = """
             Your tests. Each one has a line "=== name", the input, a line "--- expected",
             and the output. Leave out the last two to just see the output.
             For text that's hard to type, {{500*ab}} repeats ab, and {{U+0009}} is a tab.
@@ -43,12 +42,7 @@ public record Squash(
     /// What `squash.yaml` says.
     ///
     /// @param hints Markdown; each tells more than the last
-    public record About(
-            String name,
-            Language language,
-            Difficulty difficulty,
-            int minutes,
-            List<String> hints) {}
+    public record About(String name, Language language, Difficulty difficulty, int minutes, List<String> hints) {}
 
     /// @param right whether it fixes the bug
     /// @param about what it does, and what's wrong with it

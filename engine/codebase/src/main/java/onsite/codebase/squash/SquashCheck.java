@@ -25,8 +25,7 @@ public record SquashCheck(Squash squash, Supplier<Workshop> workshop) {
         if (given.testsPassed() < examples) {
             mistakes.add("The program has to pass its examples. " + why(given));
         } else if (given.testsPassed() > examples) {
-            mistakes.add(
-                    "The program passes the first hidden test. Put the case from the report there.");
+            mistakes.add("The program passes the first hidden test. Put the case from the report there.");
         }
         boolean tempting = false;
         for (Squash.Repair repair : squash.repairs()) {
@@ -37,8 +36,7 @@ public record SquashCheck(Squash squash, Supplier<Workshop> workshop) {
                 mistakes.add(name + "should pass. " + why(judged));
             } else if (!repair.right() && accepted) {
                 mistakes.add(name + "passes every test. Add one that it fails.");
-            } else if (judged.verdict() == Verdict.COMPILE_ERROR
-                    || judged.verdict() == Verdict.JUDGE_ERROR) {
+            } else if (judged.verdict() == Verdict.COMPILE_ERROR || judged.verdict() == Verdict.JUDGE_ERROR) {
                 mistakes.add(name + "has to run. " + why(judged));
             }
             tempting |= !repair.right() && judged.testsPassed() > examples;
@@ -57,12 +55,13 @@ public record SquashCheck(Squash squash, Supplier<Workshop> workshop) {
     }
 
     private long count(boolean right) {
-        return squash.repairs().stream().filter(repair -> repair.right() == right).count();
+        return squash.repairs().stream()
+                .filter(repair -> repair.right() == right)
+                .count();
     }
 
     private Judgement judge(Codebase code) throws InterruptedException {
-        var submission =
-                new Submission(squash.id(), code.language(), code.files(), Optional.empty());
+        var submission = new Submission(squash.id(), code.language(), code.files(), Optional.empty());
         return new SquashGrader(squash, workshop).grade(submission, new Scope.All(), Progress.NONE);
     }
 
@@ -70,8 +69,7 @@ public record SquashCheck(Squash squash, Supplier<Workshop> workshop) {
         return judgement
                 .failure()
                 .map(failure ->
-                        (failure.test().isEmpty() ? "" : "It fails '" + failure.test() + "'. ")
-                                + failure.message())
+                        (failure.test().isEmpty() ? "" : "It fails '" + failure.test() + "'. ") + failure.message())
                 .orElse("");
     }
 }

@@ -37,14 +37,12 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
     private static final int OWN_TESTS_MAX = 50;
 
     @Override
-    public Judgement grade(Submission submission, Scope scope, Progress progress)
-            throws InterruptedException {
+    public Judgement grade(Submission submission, Scope scope, Progress progress) throws InterruptedException {
         var judging = new Judging(submission, progress);
         Language language = squash.about().language();
         if (submission.language() != language) {
             return judging.refused(
-                    Verdict.COMPILE_ERROR,
-                    "This program is in " + language.label() + ", so your fix has to be, too.");
+                    Verdict.COMPILE_ERROR, "This program is in " + language.label() + ", so your fix has to be, too.");
         }
         try (Workplace place = workshop.get().enter(progress)) {
             place.stepAside();
@@ -82,20 +80,17 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
             List<TextTest> own = TextTest.parse(submission.files().getOrDefault(Squash.TESTS, ""));
             return switch (scope) {
                 case Scope.All _ -> all(build, own);
-                case Scope.Samples _ ->
-                        visible(build, own.isEmpty() ? TextTest.parse(squash.examples()) : own);
+                case Scope.Samples _ -> visible(build, own.isEmpty() ? TextTest.parse(squash.examples()) : own);
                 case Scope.Custom(List<String> inputs) ->
-                        visible(
-                                build,
-                                inputs.stream()
-                                        .map(text ->
-                                                new TextTest("Your input", text, Optional.empty()))
-                                        .toList());
+                    visible(
+                            build,
+                            inputs.stream()
+                                    .map(text -> new TextTest("Your input", text, Optional.empty()))
+                                    .toList());
             };
         }
 
-        private Judgement all(Build build, List<TextTest> own)
-                throws IOException, InterruptedException {
+        private Judgement all(Build build, List<TextTest> own) throws IOException, InterruptedException {
             List<TextTest> examples = TextTest.parse(squash.examples());
             var tests = new ArrayList<>(examples);
             tests.addAll(squash.hidden());
@@ -111,7 +106,11 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
                 shown.add(failed.get().result());
             } else {
                 List<String> known = examples.stream().map(Judging::content).toList();
-                show(build, own.stream().filter(test -> !known.contains(content(test))).toList());
+                show(
+                        build,
+                        own.stream()
+                                .filter(test -> !known.contains(content(test)))
+                                .toList());
             }
             return concluded(failed);
         }
@@ -120,8 +119,7 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
             return test.input().strip() + "\n---\n" + test.expected().orElse("").strip();
         }
 
-        private Judgement visible(Build build, List<TextTest> tests)
-                throws IOException, InterruptedException {
+        private Judgement visible(Build build, List<TextTest> tests) throws IOException, InterruptedException {
             if (tests.size() > OWN_TESTS_MAX) {
                 return refused(
                         Verdict.COMPILE_ERROR,
@@ -136,8 +134,7 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
         }
 
         /// Stops after a test that runs out of time, because the others probably would, too.
-        private List<Tested> show(Build build, List<TextTest> tests)
-                throws IOException, InterruptedException {
+        private List<Tested> show(Build build, List<TextTest> tests) throws IOException, InterruptedException {
             var results = new ArrayList<Tested>();
             for (TextTest test : tests.subList(0, Math.min(tests.size(), OWN_TESTS_MAX))) {
                 Tested tested = build.run(test);
@@ -153,9 +150,7 @@ public record SquashGrader(Squash squash, Supplier<Workshop> workshop) implement
         private Judgement concluded(Optional<Tested> failed) {
             messages = failed.flatMap(Tested::crashedAt).stream().toList();
             Optional<CaseResult> result = failed.map(Tested::result);
-            return judgement(
-                    result.map(CaseResult::verdict).orElse(Verdict.ACCEPTED),
-                    result.map(Judging::failure));
+            return judgement(result.map(CaseResult::verdict).orElse(Verdict.ACCEPTED), result.map(Judging::failure));
         }
 
         private static Failure failure(CaseResult test) {

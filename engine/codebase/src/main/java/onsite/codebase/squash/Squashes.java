@@ -78,10 +78,9 @@ public record Squashes(List<Squash> all, List<Diagnostic> diagnostics) {
         }
 
         Optional<Squash> read(Slug slug, Folder folder) throws UnreadableException {
-            Optional<Squash.About> about =
-                    new Binder(this::mistake)
-                            .range("minutes", 5, 90)
-                            .read(text(folder, "squash.yaml"), Squash.About.class);
+            Optional<Squash.About> about = new Binder(this::mistake)
+                    .range("minutes", 5, 90)
+                    .read(text(folder, "squash.yaml"), Squash.About.class);
             if (about.isEmpty()) {
                 return Optional.empty();
             }
@@ -92,17 +91,16 @@ public record Squashes(List<Squash> all, List<Diagnostic> diagnostics) {
             tests(examples);
             var hidden = new ArrayList<>(tests(text(folder, "hidden.txt")));
             hidden.addAll(tests(text(folder, "generated.txt")));
-            return Optional.of(
-                    new Squash(
-                            slug,
-                            about.get(),
-                            text(folder, "report.md"),
-                            readme,
-                            program,
-                            examples,
-                            hidden,
-                            repairs(text(folder, REPAIRS), program),
-                            text(folder, "solution.md")));
+            return Optional.of(new Squash(
+                    slug,
+                    about.get(),
+                    text(folder, "report.md"),
+                    readme,
+                    program,
+                    examples,
+                    hidden,
+                    repairs(text(folder, REPAIRS), program),
+                    text(folder, "solution.md")));
         }
 
         private String text(Folder folder, String name) throws UnreadableException {
@@ -142,9 +140,7 @@ public record Squashes(List<Squash> all, List<Diagnostic> diagnostics) {
                 }
                 try {
                     Codebase changed = program.with(Edit.parse(text.substring(head.end(), end)));
-                    repairs.add(
-                            new Squash.Repair(
-                                    head.group(1).equals("right"), head.group(2), changed));
+                    repairs.add(new Squash.Repair(head.group(1).equals("right"), head.group(2), changed));
                 } catch (IllegalArgumentException e) {
                     mistake(line(text, head.start()), String.valueOf(e.getMessage()));
                 }
@@ -153,7 +149,11 @@ public record Squashes(List<Squash> all, List<Diagnostic> diagnostics) {
         }
 
         private static int line(String text, int index) {
-            return 1 + (int) text.substring(0, index).chars().filter(c -> c == '\n').count();
+            return 1
+                    + (int) text.substring(0, index)
+                            .chars()
+                            .filter(c -> c == '\n')
+                            .count();
         }
     }
 }

@@ -36,26 +36,26 @@ final class TesterTest {
     private static Words words(Language language) {
         return switch (language) {
             case JAVA ->
-                    new Words(
-                            "class Calc { static int twice(int n) {\nBODY\n} }\n",
-                            "class NAME { public static void main(String[] args) {\nTESTS} }\n",
-                            "Check.test(\n\"of N\", () -> Check.equal(2 * N, Calc.twice(N)));\n",
-                            "return Calc.twice(21);",
-                            "System.out.println(\"\\n\\tpassed\\tof \" + n + \"\\t\"); if (n == 3) System.exit(0); return 4;");
+                new Words(
+                        "class Calc { static int twice(int n) {\nBODY\n} }\n",
+                        "class NAME { public static void main(String[] args) {\nTESTS} }\n",
+                        "Check.test(\n\"of N\", () -> Check.equal(2 * N, Calc.twice(N)));\n",
+                        "return Calc.twice(21);",
+                        "System.out.println(\"\\n\\tpassed\\tof \" + n + \"\\t\"); if (n == 3) System.exit(0); return 4;");
             case PYTHON ->
-                    new Words(
-                            "import os\ndef twice(n):\n    BODY\n",
-                            "from check import *\nfrom Calc import twice\nTESTS",
-                            "@test(\"of N\")\ndef _(): equal(2 * N, twice(N))\n",
-                            "import Calc\nreturn Calc.twice(21)",
-                            "print(f'\\n\\tpassed\\tof {n}\\t', flush=True); return os._exit(0) if n == 3 else 4");
+                new Words(
+                        "import os\ndef twice(n):\n    BODY\n",
+                        "from check import *\nfrom Calc import twice\nTESTS",
+                        "@test(\"of N\")\ndef _(): equal(2 * N, twice(N))\n",
+                        "import Calc\nreturn Calc.twice(21)",
+                        "print(f'\\n\\tpassed\\tof {n}\\t', flush=True); return os._exit(0) if n == 3 else 4");
             case GO ->
-                    new Words(
-                            "package main\nimport (\"fmt\"; \"os\")\nvar _, _ = fmt.Print, os.Exit\nfunc twice(n int) int {\nBODY\n}\n",
-                            "package main\nfunc init() {\nTESTS}\n",
-                            "test(\"of N\", func() { equal(2*N, twice(N)) })\n",
-                            "return twice(21)",
-                            "fmt.Printf(\"\\n\\tpassed\\tof %d\\t\\n\", n); if n == 3 { os.Exit(0) }; return 4");
+                new Words(
+                        "package main\nimport (\"fmt\"; \"os\")\nvar _, _ = fmt.Print, os.Exit\nfunc twice(n int) int {\nBODY\n}\n",
+                        "package main\nfunc init() {\nTESTS}\n",
+                        "test(\"of N\", func() { equal(2*N, twice(N)) })\n",
+                        "return twice(21)",
+                        "fmt.Printf(\"\\n\\tpassed\\tof %d\\t\\n\", n); if n == 3 { os.Exit(0) }; return 4");
         };
     }
 
@@ -68,23 +68,21 @@ final class TesterTest {
     }
 
     private static Map<String, String> program(Language language, String body) {
-        return Map.of(
-                "Calc." + language.extension(), words(language).program().replace("BODY", body));
+        return Map.of("Calc." + language.extension(), words(language).program().replace("BODY", body));
     }
 
     private static Assisted exercise(Language language, Proposal... proposals) {
         String tests = "Tests." + language.extension();
         String hidden = "Hidden." + language.extension();
-        var about =
-                new Assisted.About(
-                        "Twice",
-                        language,
-                        Difficulty.EASY,
-                        10,
-                        List.of(),
-                        List.of(new Assisted.Stage("Fix it", 10, tests, hidden, "Double it.")),
-                        List.of(),
-                        List.of(new Assisted.Question("What?", new Code(words(language).call()))));
+        var about = new Assisted.About(
+                "Twice",
+                language,
+                Difficulty.EASY,
+                10,
+                List.of(),
+                List.of(new Assisted.Stage("Fix it", 10, tests, hidden, "Double it.")),
+                List.of(),
+                List.of(new Assisted.Question("What?", new Code(words(language).call()))));
         return new Assisted(
                 new Slug("twice"),
                 about,
@@ -99,11 +97,8 @@ final class TesterTest {
     static void open() throws IOException {
         Path cache = Path.of("target/workshop").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
-        workshop =
-                Workshop.open(
-                        WorkshopSettings.in(cache)
-                                .withToolchains(toolchains)
-                                .forOneIn(Language.PYTHON));
+        workshop = Workshop.open(
+                WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.PYTHON));
     }
 
     @AfterAll
@@ -125,10 +120,9 @@ final class TesterTest {
             assertThat(run.results())
                     .extracting(Result::message)
                     .containsExactly("", "The program exited.", "expected 8, but found 4");
-            assertThat(run.results())
-                    .extracting(Result::passed)
-                    .containsExactly(true, false, false);
-            assertThat(run.of(TestRun.Source.HIDDEN)).allMatch(each -> each.printed().isEmpty());
+            assertThat(run.results()).extracting(Result::passed).containsExactly(true, false, false);
+            assertThat(run.of(TestRun.Source.HIDDEN))
+                    .allMatch(each -> each.printed().isEmpty());
         }
     }
 
@@ -144,7 +138,8 @@ final class TesterTest {
             assertThat(tester.visible(files, 1).failed(TestRun.Source.OWN))
                     .extracting(Result::name)
                     .containsExactly("of 5");
-            assertThat(tester.answer(files, exercise.about().questions().getFirst()).message())
+            assertThat(tester.answer(files, exercise.about().questions().getFirst())
+                            .message())
                     .isEqualTo("441");
         }
     }
@@ -152,9 +147,7 @@ final class TesterTest {
     @Test
     void aProgramThatCannotStartFailsEveryTestAndNamesTheLine() throws Exception {
         try (Workplace place = workshop.enter(Progress.NONE)) {
-            TestRun run =
-                    new Tester(exercise(Language.PYTHON), place)
-                            .all(program(Language.PYTHON, "return )"), 1);
+            TestRun run = new Tester(exercise(Language.PYTHON), place).all(program(Language.PYTHON, "return )"), 1);
             assertThat(run.results()).hasSize(3).noneMatch(Result::passed);
             assertThat(run.messages().getFirst().line()).isEqualTo(3);
         }
@@ -162,9 +155,7 @@ final class TesterTest {
 
     private static Proposal proposal(String id, String result, String breaks) {
         Optional<String> wrong = Optional.of(breaks).filter(it -> !it.isEmpty());
-        var edit =
-                new Proposal.Replacement(
-                        "Calc.py", new Code("return 0;"), List.of(), new Code("return " + result));
+        var edit = new Proposal.Replacement("Calc.py", new Code("return 0;"), List.of(), new Code("return " + result));
         return new Proposal(
                 id,
                 "doubling",
@@ -180,15 +171,14 @@ final class TesterTest {
 
     @Test
     void theProofRefutesEveryFalseClaim() throws Exception {
-        Assisted exercise =
-                exercise(
-                        Language.PYTHON,
-                        proposal("right", "2 * n", ""),
-                        proposal("wrong", "n * n", "of 3"),
-                        proposal("not-right", "n + 2", ""),
-                        proposal("not-wrong", "n + n", "of 3"),
-                        proposal("obvious", "n", "of 3"),
-                        proposal("another-test", "min(2 * n, 6)", "of 3"));
+        Assisted exercise = exercise(
+                Language.PYTHON,
+                proposal("right", "2 * n", ""),
+                proposal("wrong", "n * n", "of 3"),
+                proposal("not-right", "n + 2", ""),
+                proposal("not-wrong", "n + n", "of 3"),
+                proposal("obvious", "n", "of 3"),
+                proposal("another-test", "min(2 * n, 6)", "of 3"));
         assertThat(AssistedCheck.of(exercise, workshop, CheckDepth.PROOF).mistakes())
                 .extracting(mistake -> mistake.split(": ", -1)[1])
                 .containsExactly("not-right", "not-wrong", "obvious", "another-test");

@@ -38,17 +38,16 @@ final class SquashGraderTest {
     private static final String WRONG = repair("wrong", "4") + repair("wrong", "n + 2");
 
     private static Workshop workshop;
-    @TempDir private Path content;
+
+    @TempDir
+    private Path content;
 
     @BeforeAll
     static void open() throws IOException {
         Path cache = Path.of("target/workshop").toAbsolutePath();
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
-        workshop =
-                Workshop.open(
-                        WorkshopSettings.in(cache)
-                                .withToolchains(toolchains)
-                                .forOneIn(Language.PYTHON));
+        workshop = Workshop.open(
+                WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.PYTHON));
     }
 
     @AfterAll
@@ -58,9 +57,7 @@ final class SquashGraderTest {
 
     @BeforeEach
     void writeTheSquash() throws IOException {
-        write(
-                "squash.yaml",
-                "{name: Twice, language: python, difficulty: easy, minutes: 5, hints: [Look.]}");
+        write("squash.yaml", "{name: Twice, language: python, difficulty: easy, minutes: 5, hints: [Look.]}");
         write("program/main.py", MAIN);
         write("program/calc.py", calc("n * n"));
         for (String name : List.of("program/README.md", "report.md", "solution.md")) {
@@ -77,8 +74,7 @@ final class SquashGraderTest {
     }
 
     private static String repair(String kind, String result) {
-        return "=== %s: %s\n@@ calc.py\n-    return n * n\n+    return %s\n"
-                .formatted(kind, result, result);
+        return "=== %s: %s\n@@ calc.py\n-    return n * n\n+    return %s\n".formatted(kind, result, result);
     }
 
     private void write(String name, String text) throws IOException {
@@ -95,11 +91,7 @@ final class SquashGraderTest {
         var files = Map.of("main.py", MAIN, "calc.py", calc(result), Squash.TESTS, tests);
         return new SquashGrader(squash(), () -> workshop)
                 .grade(
-                        new Submission(
-                                squash().id(),
-                                Language.PYTHON,
-                                new TreeMap<>(files),
-                                Optional.empty()),
+                        new Submission(squash().id(), Language.PYTHON, new TreeMap<>(files), Optional.empty()),
                         scope,
                         Progress.NONE);
     }
@@ -127,8 +119,7 @@ final class SquashGraderTest {
         assertThat(submitted.cases())
                 .extracting(CaseResult::verdict)
                 .containsExactly(Verdict.WRONG_ANSWER, Verdict.ACCEPTED);
-        assertThat(grade("2 * n", mistaken, new Scope.Samples()).verdict())
-                .isEqualTo(Verdict.WRONG_ANSWER);
+        assertThat(grade("2 * n", mistaken, new Scope.Samples()).verdict()).isEqualTo(Verdict.WRONG_ANSWER);
     }
 
     @Test
@@ -155,8 +146,9 @@ final class SquashGraderTest {
         try (Workplace place = workshop.enter(Progress.NONE)) {
             var compiled = Build.of(place, new Codebase(Language.JAVA, new TreeMap<>(files)));
             try (Build build = ((Compilation.Done<Build>) compiled).program()) {
-                var crash =
-                        build.run(new TextTest("", "", Optional.empty())).crashedAt().orElseThrow();
+                var crash = build.run(new TextTest("", "", Optional.empty()))
+                        .crashedAt()
+                        .orElseThrow();
 
                 assertThat(crash.file() + ":" + crash.line()).isEqualTo("Main.java:2");
                 assertThat(crash.message()).contains("NumberFormatException");
@@ -183,8 +175,7 @@ final class SquashGraderTest {
     void theCheckWantsAProgramThatPassesItsExampleAndFailsTheReport() throws Exception {
         write("repairs.txt", RIGHT);
         write("hidden.txt", "=== reported\n0\n--- expected\n0\n");
-        assertThat(String.join(" ", mistakes()))
-                .contains("passes the first hidden test", "three wrong ones");
+        assertThat(String.join(" ", mistakes())).contains("passes the first hidden test", "three wrong ones");
 
         write("example.txt", "=== one\n1\n--- expected\n2\n");
         assertThat(mistakes().getFirst()).startsWith("The program has to pass its examples.");

@@ -74,8 +74,7 @@ public record Company(
     /// @param problems in the catalog
     /// @param themes of questions
     /// @param questions of any type
-    public record Typical(
-            Set<String> topics, Set<Slug> problems, Set<String> themes, Set<Slug> questions) {
+    public record Typical(Set<String> topics, Set<Slug> problems, Set<String> themes, Set<Slug> questions) {
         public Typical {
             topics = Set.copyOf(topics);
             problems = Set.copyOf(problems);

@@ -6,8 +6,7 @@ import java.util.List;
 ///
 /// @param lists in the order of the day
 /// @param wins prompts for the notebook of wins
-public record Day(
-        List<DayList> lists, Breathing breathing, List<Reframe> reframes, List<String> wins) {
+public record Day(List<DayList> lists, Breathing breathing, List<Reframe> reframes, List<String> wins) {
 
     /// @param id a slug
     /// @param dos to be ticked off
@@ -23,8 +22,7 @@ public record Day(
     public record Breathing(int in, int hold, int out, int holdEmpty, int rounds) {
         public Breathing {
             if (in < 1 || hold < 0 || out < 1 || holdEmpty < 0 || rounds < 1) {
-                throw new IllegalArgumentException(
-                        "breathing takes at least a second in, a second out and one round");
+                throw new IllegalArgumentException("breathing takes at least a second in, a second out and one round");
             }
         }
     }

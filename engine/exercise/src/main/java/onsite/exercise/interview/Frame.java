@@ -11,12 +11,7 @@ public record Frame(RoundType round, String name, Span minutes, List<Stage> stag
     /// @param does what the candidate does
     /// @param says sentences that a candidate may say
     /// @param lookedFor what an interviewer looks for
-    public record Stage(
-            String name,
-            Span minutes,
-            List<String> does,
-            List<String> says,
-            List<String> lookedFor) {
+    public record Stage(String name, Span minutes, List<String> does, List<String> says, List<String> lookedFor) {
         public Stage {
             does = List.copyOf(does);
             says = List.copyOf(says);

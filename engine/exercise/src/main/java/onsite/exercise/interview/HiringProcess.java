@@ -9,8 +9,7 @@ import java.util.Optional;
 /// @param stages in order; not empty
 /// @param funnel how many of a usual candidate's applications come how far, in order
 /// @param notes what to know of the figures, and what to do in between
-public record HiringProcess(
-        Span weeks, List<ProcessStage> stages, List<FunnelStep> funnel, List<String> notes) {
+public record HiringProcess(Span weeks, List<ProcessStage> stages, List<FunnelStep> funnel, List<String> notes) {
 
     /// @param rounds how many conversations it has
     /// @param minutes of one conversation

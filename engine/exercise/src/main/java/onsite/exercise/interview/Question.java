@@ -28,11 +28,10 @@ public record Question(
         followUps = List.copyOf(followUps);
         touches = List.copyOf(touches);
         if (round.takesProblems() || touches.isEmpty()) {
-            throw new IllegalArgumentException(
-                    slug
-                            + " of type "
-                            + round
-                            + " has to be of a type that takes no problems, and to say what a good answer touches");
+            throw new IllegalArgumentException(slug
+                    + " of type "
+                    + round
+                    + " has to be of a type that takes no problems, and to say what a good answer touches");
         }
     }
 }

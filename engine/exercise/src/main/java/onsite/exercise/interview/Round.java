@@ -39,21 +39,20 @@ public record Round(
                 || difficulties.isEmpty()
                 || lookedFor.isEmpty()
                 || also.contains(type)) {
-            throw new IllegalArgumentException(
-                    "the round "
-                            + name
-                            + " has "
-                            + minutes
-                            + " minutes, "
-                            + questions
-                            + " questions of "
-                            + difficulties
-                            + ", beside its type "
-                            + type
-                            + " also "
-                            + also
-                            + ", and looks for "
-                            + lookedFor);
+            throw new IllegalArgumentException("the round "
+                    + name
+                    + " has "
+                    + minutes
+                    + " minutes, "
+                    + questions
+                    + " questions of "
+                    + difficulties
+                    + ", beside its type "
+                    + type
+                    + " also "
+                    + also
+                    + ", and looks for "
+                    + lookedFor);
         }
     }
 }

@@ -30,8 +30,7 @@ public record Rubric(RoundType round, List<Criterion> criteria) {
         criteria = List.copyOf(criteria);
         if (criteria.isEmpty()
                 || criteria.stream().map(Criterion::id).distinct().count() != criteria.size()) {
-            throw new IllegalArgumentException(
-                    "a rubric needs criteria of different names: " + criteria);
+            throw new IllegalArgumentException("a rubric needs criteria of different names: " + criteria);
         }
     }
 }

@@ -6,43 +6,39 @@ import java.util.Set;
 /// What submissions may use of the JDK. Anything else might start threads that we don't control,
 /// read a real clock, or reach into this package.
 final class Allowed {
-    private static final List<String> PACKAGES =
-            List.of("java/util/", "java/math/", "java/text/", "java/time/");
-    private static final Set<String> FORBIDDEN =
-            Set.of(
-                    "java/lang/Process",
-                    "java/lang/ProcessBuilder",
-                    "java/lang/ProcessHandle",
-                    "java/lang/Runtime",
-                    "java/lang/ClassLoader",
-                    "java/lang/Module",
-                    "java/util/Timer",
-                    "java/util/ServiceLoader",
-                    "java/util/concurrent/DelayQueue",
-                    "java/util/concurrent/ForkJoinPool",
-                    "java/util/concurrent/ForkJoinTask",
-                    "java/util/concurrent/RecursiveAction",
-                    "java/util/concurrent/RecursiveTask",
-                    "java/util/concurrent/ScheduledThreadPoolExecutor",
-                    "java/util/concurrent/SubmissionPublisher");
-    private static final Set<String> METHODS =
-            Set.of(
-                    "java/lang/Class.forName",
-                    "java/lang/Class.getClassLoader",
-                    "java/lang/System.exit",
-                    "java/lang/System.setOut",
-                    "java/lang/System.setErr",
-                    "java/lang/Thread.getState",
-                    "java/util/concurrent/Executors.newWorkStealingPool",
-                    "java/util/concurrent/locks/Condition.awaitUntil",
-                    "java/util/concurrent/locks/LockSupport.parkUntil");
+    private static final List<String> PACKAGES = List.of("java/util/", "java/math/", "java/text/", "java/time/");
+    private static final Set<String> FORBIDDEN = Set.of(
+            "java/lang/Process",
+            "java/lang/ProcessBuilder",
+            "java/lang/ProcessHandle",
+            "java/lang/Runtime",
+            "java/lang/ClassLoader",
+            "java/lang/Module",
+            "java/util/Timer",
+            "java/util/ServiceLoader",
+            "java/util/concurrent/DelayQueue",
+            "java/util/concurrent/ForkJoinPool",
+            "java/util/concurrent/ForkJoinTask",
+            "java/util/concurrent/RecursiveAction",
+            "java/util/concurrent/RecursiveTask",
+            "java/util/concurrent/ScheduledThreadPoolExecutor",
+            "java/util/concurrent/SubmissionPublisher");
+    private static final Set<String> METHODS = Set.of(
+            "java/lang/Class.forName",
+            "java/lang/Class.getClassLoader",
+            "java/lang/System.exit",
+            "java/lang/System.setOut",
+            "java/lang/System.setErr",
+            "java/lang/Thread.getState",
+            "java/util/concurrent/Executors.newWorkStealingPool",
+            "java/util/concurrent/locks/Condition.awaitUntil",
+            "java/util/concurrent/locks/LockSupport.parkUntil");
 
     /// Only what fields need that are read and written through a `VarHandle`.
-    private static final Set<String> INVOKE =
-            Set.of(
-                    "java/lang/invoke/MethodHandles.lookup",
-                    "java/lang/invoke/MethodHandles.arrayElementVarHandle",
-                    "java/lang/invoke/VarHandle");
+    private static final Set<String> INVOKE = Set.of(
+            "java/lang/invoke/MethodHandles.lookup",
+            "java/lang/invoke/MethodHandles.arrayElementVarHandle",
+            "java/lang/invoke/VarHandle");
 
     private Allowed() {}
 
@@ -61,19 +57,17 @@ final class Allowed {
         if (!owner.startsWith("java/")) {
             return;
         }
-        boolean waits =
-                owner.startsWith("java/util/concurrent/")
-                        && !name.equals("TimeUnit")
-                        && !method.startsWith("schedule")
-                        && !method.equals("<init>")
-                        && types.contains("Ljava/util/concurrent/TimeUnit;");
+        boolean waits = owner.startsWith("java/util/concurrent/")
+                && !name.equals("TimeUnit")
+                && !method.startsWith("schedule")
+                && !method.equals("<init>")
+                && types.contains("Ljava/util/concurrent/TimeUnit;");
         if (waits) {
             throw new Unsupported(where + "\t" + full + " with a timeout");
         }
-        boolean usesCommonPool =
-                method.startsWith("parallel")
-                        || method.endsWith("Async") && !types.contains("Executor;")
-                        || name.equals("ConcurrentHashMap") && types.startsWith("(JL");
+        boolean usesCommonPool = method.startsWith("parallel")
+                || method.endsWith("Async") && !types.contains("Executor;")
+                || name.equals("ConcurrentHashMap") && types.startsWith("(JL");
         boolean readsClock = owner.startsWith("java/time/") && method.equals("now");
         if (usesCommonPool || readsClock) {
             throw new Unsupported(where + "\t" + full);
@@ -82,11 +76,10 @@ final class Allowed {
 
     private static boolean isKnown(String owner) {
         boolean isOurs = !owner.startsWith("java/") && !owner.startsWith("onsite/");
-        boolean known =
-                owner.startsWith("[")
-                        || owner.startsWith("java/lang/") && owner.indexOf('/', 10) < 0
-                        || owner.startsWith("java/io/PrintStream")
-                        || PACKAGES.stream().anyMatch(owner::startsWith);
+        boolean known = owner.startsWith("[")
+                || owner.startsWith("java/lang/") && owner.indexOf('/', 10) < 0
+                || owner.startsWith("java/io/PrintStream")
+                || PACKAGES.stream().anyMatch(owner::startsWith);
         return (known || isOurs) && !FORBIDDEN.contains(owner);
     }
 }

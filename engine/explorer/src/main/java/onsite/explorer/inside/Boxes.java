@@ -12,19 +12,18 @@ final class Boxes {
     private Boxes() {}
 
     private static ClassDesc box(TypeKind kind) {
-        return ClassDesc.of(
-                "java.lang."
-                        + switch (kind) {
-                            case BOOLEAN -> "Boolean";
-                            case BYTE -> "Byte";
-                            case CHAR -> "Character";
-                            case SHORT -> "Short";
-                            case INT -> "Integer";
-                            case LONG -> "Long";
-                            case FLOAT -> "Float";
-                            case DOUBLE -> "Double";
-                            case REFERENCE, VOID -> "Object";
-                        });
+        return ClassDesc.of("java.lang."
+                + switch (kind) {
+                    case BOOLEAN -> "Boolean";
+                    case BYTE -> "Byte";
+                    case CHAR -> "Character";
+                    case SHORT -> "Short";
+                    case INT -> "Integer";
+                    case LONG -> "Long";
+                    case FLOAT -> "Float";
+                    case DOUBLE -> "Double";
+                    case REFERENCE, VOID -> "Object";
+                });
     }
 
     static void box(CodeBuilder code, TypeKind kind) {
@@ -38,8 +37,7 @@ final class Boxes {
         TypeKind kind = TypeKind.from(type);
         if (kind != TypeKind.REFERENCE) {
             ClassDesc box = box(kind);
-            code.checkcast(box)
-                    .invokevirtual(box, type.displayName() + "Value", MethodTypeDesc.of(type));
+            code.checkcast(box).invokevirtual(box, type.displayName() + "Value", MethodTypeDesc.of(type));
         } else if (!type.equals(CD_Object)) {
             code.checkcast(type);
         }

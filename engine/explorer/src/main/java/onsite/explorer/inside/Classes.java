@@ -41,17 +41,12 @@ final class Classes {
     ///
     /// @throws Unsupported if one uses something that we can't control
     void weave() {
-        var resolver =
-                ClassHierarchyResolver.ofResourceParsing(
-                                type -> {
-                                    String name = type.descriptorString();
-                                    byte[] content =
-                                            bytes.get(name.substring(1, name.length() - 1));
-                                    return content == null
-                                            ? null
-                                            : new ByteArrayInputStream(content);
-                                })
-                        .orElse(ClassHierarchyResolver.defaultResolver());
+        var resolver = ClassHierarchyResolver.ofResourceParsing(type -> {
+                    String name = type.descriptorString();
+                    byte[] content = bytes.get(name.substring(1, name.length() - 1));
+                    return content == null ? null : new ByteArrayInputStream(content);
+                })
+                .orElse(ClassHierarchyResolver.defaultResolver());
         var file = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(resolver));
         models.replaceAll((_, model) -> MethodReferences.asLambdas(file, model));
         models.forEach((name, model) -> woven.put(name, new Weaver(this, model).weave(file)));
@@ -78,8 +73,7 @@ final class Classes {
             for (FieldModel field : type.fields()) {
                 if (field.flags().has(AccessFlag.STATIC)
                         && !field.flags().has(AccessFlag.SYNTHETIC)
-                        && !(field.flags().has(AccessFlag.FINAL)
-                                && neverChanges(loader, type, field))) {
+                        && !(field.flags().has(AccessFlag.FINAL) && neverChanges(loader, type, field))) {
                     return true;
                 }
             }
@@ -89,17 +83,16 @@ final class Classes {
 
     private static boolean neverChanges(ClassLoader loader, ClassModel type, FieldModel field) {
         try {
-            Field real =
-                    loader.loadClass(type.thisClass().asInternalName().replace('/', '.'))
-                            .getDeclaredField(field.fieldName().stringValue());
+            Field real = loader.loadClass(type.thisClass().asInternalName().replace('/', '.'))
+                    .getDeclaredField(field.fieldName().stringValue());
             real.setAccessible(true);
             return switch (real.get(null)) {
                 case null -> true;
                 case Number _, String _, Boolean _, Character _, Enum<?> _, VarHandle _ -> true;
                 case Object value when value.getClass() == Object.class -> true; // only a lock
                 case Object value ->
-                        value.getClass().isSynthetic() // a lambda
-                                && value.getClass().getDeclaredFields().length == 0;
+                    value.getClass().isSynthetic() // a lambda
+                            && value.getClass().getDeclaredFields().length == 0;
             };
         } catch (ReflectiveOperationException | LinkageError e) {
             return false;
@@ -119,18 +112,18 @@ final class Classes {
     }
 
     private @Nullable ClassModel parent(ClassModel type) {
-        return type.superclass().map(parent -> models.get(parent.asInternalName())).orElse(null);
+        return type.superclass()
+                .map(parent -> models.get(parent.asInternalName()))
+                .orElse(null);
     }
 
     /// The class of the JDK that declares a method; empty if one of these classes does.
     Optional<String> foreignOwner(String owner, String method, String types) {
         String name = owner;
         for (ClassModel type = models.get(owner); type != null; type = models.get(name)) {
-            boolean declared =
-                    type.methods().stream()
-                            .anyMatch(each ->
-                                    each.methodName().equalsString(method)
-                                            && each.methodType().equalsString(types));
+            boolean declared = type.methods().stream()
+                    .anyMatch(each -> each.methodName().equalsString(method)
+                            && each.methodType().equalsString(types));
             if (declared || type.superclass().isEmpty()) {
                 return Optional.empty();
             }

@@ -30,7 +30,8 @@ final class Contention {
         boolean isKnown;
 
         /// Locks that every thread had when it was here; null if nobody was.
-        @Nullable List<Object> locks;
+        @Nullable
+        List<Object> locks;
 
         Use(int firstThread) {
             this.firstThread = firstThread;

@@ -44,20 +44,15 @@ final class Diagnosis {
                 return new Finding("Broken rule", call.result, run, List.of());
             }
         }
-        Optional<Call> wrong =
-                prints == null
-                        ? specification.firstWrong(run)
-                        : run.all().stream().filter(call -> call.threw).findFirst();
+        Optional<Call> wrong = prints == null
+                ? specification.firstWrong(run)
+                : run.all().stream().filter(call -> call.threw).findFirst();
         if (wrong.isPresent()) {
             return wrongCall(run, wrong.get()).with(blamed(run, wrong.get()));
         }
-        List<Worker> stuck =
-                run.stuck().stream()
-                        .filter(worker ->
-                                prints != null
-                                        || worker.call != null
-                                                && specification.couldReturn(run, worker.call))
-                        .toList();
+        List<Worker> stuck = run.stuck().stream()
+                .filter(worker -> prints != null || worker.call != null && specification.couldReturn(run, worker.call))
+                .toList();
         if (!stuck.isEmpty()) {
             Finding finding = stuck(run, stuck);
             var facts = new ArrayList<>(blamed(run, Objects.requireNonNull(stuck.getFirst().call)));
@@ -82,11 +77,7 @@ final class Diagnosis {
                     && barrier.getArrivedParties() > 0
                     && worker.where.startsWith(Program.CLASS)) {
                 barriers.add(barrier);
-                fact.addAll(
-                        List.of(
-                                worker.name,
-                                "" + barriers.indexOf(barrier),
-                                "" + barrier.getRegisteredParties()));
+                fact.addAll(List.of(worker.name, "" + barriers.indexOf(barrier), "" + barrier.getRegisteredParties()));
             }
         }
         return fact;
@@ -113,13 +104,8 @@ final class Diagnosis {
             List<Call> calls = run.calls().get(thread);
             for (int index = 0; index < calls.size(); index++) {
                 Call each = calls.get(index);
-                if (each.returned()
-                        && !each.threw
-                        && !each.interrupted
-                        && (!call.returned() || each.end < call.end)) {
-                    fields.put(
-                            each.end,
-                            List.of(run.threads().get(thread).name, "" + index, each.result));
+                if (each.returned() && !each.threw && !each.interrupted && (!call.returned() || each.end < call.end)) {
+                    fields.put(each.end, List.of(run.threads().get(thread).name, "" + index, each.result));
                 }
             }
         }
@@ -147,8 +133,7 @@ final class Diagnosis {
             run.execution().trace.endAt(Limits.LIVELOCK_EVENTS);
         }
         List<String> busy = run.stuck().stream().map(worker -> worker.name).toList();
-        return new Finding(
-                "Livelock", join(busy) + " keep running, but never get anywhere.", run, List.of());
+        return new Finding("Livelock", join(busy) + " keep running, but never get anywhere.", run, List.of());
     }
 
     private Finding wrongCall(Program.Run run, Call call) {
@@ -161,19 +146,14 @@ final class Diagnosis {
         }
         List<String> right = rightResults(run, call);
         String did =
-                call.interrupted
-                        ? " is interrupted"
-                        : call.result.isEmpty() ? " returns" : " returns " + call.result;
+                call.interrupted ? " is interrupted" : call.result.isEmpty() ? " returns" : " returns " + call.result;
         if (right.isEmpty()) {
-            return new Finding(
-                    "Early return", name + did + ", but it should wait.", run, List.of());
+            return new Finding("Early return", name + did + ", but it should wait.", run, List.of());
         }
-        String sentence =
-                call.interrupted || call.result.isEmpty()
-                        ? did + ", but it should return normally."
-                        : did + " instead of " + String.join(" or ", right) + ".";
-        return new Finding(
-                losesUpdate(run) ? "Lost update" : "Wrong result", name + sentence, run, List.of());
+        String sentence = call.interrupted || call.result.isEmpty()
+                ? did + ", but it should return normally."
+                : did + " instead of " + String.join(" or ", right) + ".";
+        return new Finding(losesUpdate(run) ? "Lost update" : "Wrong result", name + sentence, run, List.of());
     }
 
     private Finding stuck(Program.Run run, List<Worker> stuck) {
@@ -182,18 +162,16 @@ final class Diagnosis {
         }
         List<Worker> cycle = cycle(run, stuck);
         if (!cycle.isEmpty()) {
-            String who =
-                    cycle.stream()
-                            .map(worker -> worker.name + " waits for " + holder(run, worker).name)
-                            .collect(Collectors.joining(", and "));
+            String who = cycle.stream()
+                    .map(worker -> worker.name + " waits for " + holder(run, worker).name)
+                    .collect(Collectors.joining(", and "));
             return new Finding("Deadlock", who + ".", run, cycle);
         }
         for (Worker worker : stuck) {
             Worker holder = Locks.holder(run.execution(), worker);
             if (holder != null) {
-                String sentence =
-                        "%s waits for a lock held by %s, and %s waits forever."
-                                .formatted(worker.name, holder.name, holder.name);
+                String sentence = "%s waits for a lock held by %s, and %s waits forever."
+                        .formatted(worker.name, holder.name, holder.name);
                 return new Finding("Deadlock", sentence, run, run.stuck());
             }
         }
@@ -214,9 +192,7 @@ final class Diagnosis {
     }
 
     private static String name(Worker stuck) {
-        return stuck.name.equals(Program.AFTERWARDS) && stuck.call != null
-                ? stuck.call.text
-                : stuck.name;
+        return stuck.name.equals(Program.AFTERWARDS) && stuck.call != null ? stuck.call.text : stuck.name;
     }
 
     private static Worker holder(Program.Run run, Worker waiting) {
@@ -272,8 +248,7 @@ final class Diagnosis {
             var others = new HashSet<Worker>();
             for (int j = i - 1; j >= 0; j--) {
                 Trace.Event earlier = events.get(j);
-                if (earlier.effect() == Trace.Effect.NONE
-                        || !Objects.equals(write.location(), earlier.location())) {
+                if (earlier.effect() == Trace.Effect.NONE || !Objects.equals(write.location(), earlier.location())) {
                     continue;
                 }
                 if (earlier.thread() == write.thread()) {

@@ -47,7 +47,9 @@ final class Execution {
     /// For submissions that ask for random numbers, which are the same in every run.
     final Random random = new Random(1);
 
-    @Nullable Worker running;
+    @Nullable
+    Worker running;
+
     long nanos;
     int switches;
     int steps;
@@ -56,7 +58,8 @@ final class Execution {
     int moments;
 
     /// A pair of accesses to an object that only one thread may use at a time.
-    @Nullable Race race;
+    @Nullable
+    Race race;
 
     private final Contention contention;
     private final IdentityHashMap<Object, Monitor> monitors = new IdentityHashMap<>();
@@ -99,9 +102,8 @@ final class Execution {
             tell(running, worker.clock);
         }
         if (trace != null) {
-            worker.thread.setUncaughtExceptionHandler((_, error) ->
-                    trace.add(
-                            worker, "", "dies of an uncaught " + error.getClass().getSimpleName()));
+            worker.thread.setUncaughtExceptionHandler((_, error) -> trace.add(
+                    worker, "", "dies of an uncaught " + error.getClass().getSimpleName()));
         }
         workers.add(worker);
         return worker;
@@ -199,9 +201,7 @@ final class Execution {
                 waiting.add(worker);
             }
         }
-        if (waiting.isEmpty()
-                || workers.stream().noneMatch(Worker::isNeeded)
-                || !search.timePasses()) {
+        if (waiting.isEmpty() || workers.stream().noneMatch(Worker::isNeeded) || !search.timePasses()) {
             return false;
         }
         wakeNext();
@@ -254,11 +254,10 @@ final class Execution {
     ///
     /// @return whether there was one
     private boolean endPause() {
-        OptionalLong deadline =
-                workers.stream()
-                        .filter(worker -> worker.pausing && worker.waitsForTime())
-                        .mapToLong(worker -> worker.deadline)
-                        .min();
+        OptionalLong deadline = workers.stream()
+                .filter(worker -> worker.pausing && worker.waitsForTime())
+                .mapToLong(worker -> worker.deadline)
+                .min();
         if (deadline.isPresent()) {
             wakeUntil(deadline.getAsLong());
             progress.advances(steps);
@@ -331,10 +330,7 @@ final class Execution {
 
     private void lookForRace(Worker me, Access access) {
         for (Worker other : workers) {
-            if (race == null
-                    && other.pending != null
-                    && other != me
-                    && access.conflictsWith(other.pending)) {
+            if (race == null && other.pending != null && other != me && access.conflictsWith(other.pending)) {
                 race = new Race(other, other.pending, me, access);
             }
         }

@@ -25,9 +25,7 @@ final class Exploration {
         }
 
         boolean isShorterThan(@Nullable Candidate other) {
-            return other == null
-                    || switches < other.switches
-                    || switches == other.switches && steps < other.steps;
+            return other == null || switches < other.switches || switches == other.switches && steps < other.steps;
         }
     }
 
@@ -92,9 +90,7 @@ final class Exploration {
             }
             steps += run.execution().steps;
             more -= shortest == null ? 0 : run.execution().steps;
-            var found =
-                    new Candidate(
-                            search, contention, run.execution().switches, run.execution().steps);
+            var found = new Candidate(search, contention, run.execution().switches, run.execution().steps);
             if (diagnosis.isWrong(run)) {
                 if (shortest == null) {
                     last = Math.min(last, runs + Limits.MORE_RUNS);
@@ -113,14 +109,12 @@ final class Exploration {
         contention.beginRun();
         Program.Run run = program.run(new Execution(choices, contention, trace));
         if (choices.diverged()) {
-            throw new Unsupported(
-                    "\tYour code behaves differently each time, even with the same order of threads, so"
-                            + " Onsite can't check it yet.");
+            throw new Unsupported("\tYour code behaves differently each time, even with the same order of threads, so"
+                    + " Onsite can't check it yet.");
         }
         if (run.execution().overran()) {
             throw new Unsupported(
-                    "\tYour code needs more steps than Onsite can follow. Look for a loop that runs too"
-                            + " often.");
+                    "\tYour code needs more steps than Onsite can follow. Look for a loop that runs too" + " often.");
         }
         return run;
     }

@@ -8,12 +8,7 @@ import java.util.stream.Stream;
 /// @param name in a few words, such as `Deadlock`
 /// @param sentence what happened; empty for wrong output, which `Report` puts into words
 /// @param facts more lines for `Report`, each as its fields
-record Finding(
-        String name,
-        String sentence,
-        Program.Run run,
-        List<Worker> stuck,
-        List<List<String>> facts) {
+record Finding(String name, String sentence, Program.Run run, List<Worker> stuck, List<List<String>> facts) {
     Finding(String name, String sentence, Program.Run run, List<Worker> stuck) {
         this(name, sentence, run, stuck, List.of());
     }

@@ -28,12 +28,8 @@ public final class FutureStandIns {
         return CompletableFuture.runAsync(task, threads());
     }
 
-    public static <T> CompletableFuture<T> orTimeout(
-            CompletableFuture<T> future, long time, TimeUnit unit) {
-        return late(
-                future,
-                unit.toNanos(time),
-                () -> future.completeExceptionally(new TimeoutException()));
+    public static <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, long time, TimeUnit unit) {
+        return late(future, unit.toNanos(time), () -> future.completeExceptionally(new TimeoutException()));
     }
 
     public static <T> CompletableFuture<T> completeOnTimeout(
@@ -41,25 +37,21 @@ public final class FutureStandIns {
         return late(future, unit.toNanos(time), () -> future.complete(value));
     }
 
-    private static <T> CompletableFuture<T> late(
-            CompletableFuture<T> future, long nanos, Runnable end) {
+    private static <T> CompletableFuture<T> late(CompletableFuture<T> future, long nanos, Runnable end) {
         Threads threads = Execution.current.threads;
         threads.later(nanos, future::isDone, end);
         return future;
     }
 
-    public static <T, R> CompletableFuture<R> thenApplyAsync(
-            CompletableFuture<T> future, Function<T, R> task) {
+    public static <T, R> CompletableFuture<R> thenApplyAsync(CompletableFuture<T> future, Function<T, R> task) {
         return future.thenApplyAsync(task, threads());
     }
 
-    public static <T> CompletableFuture<Void> thenAcceptAsync(
-            CompletableFuture<T> future, Consumer<T> task) {
+    public static <T> CompletableFuture<Void> thenAcceptAsync(CompletableFuture<T> future, Consumer<T> task) {
         return future.thenAcceptAsync(task, threads());
     }
 
-    public static <T> CompletableFuture<Void> thenRunAsync(
-            CompletableFuture<T> future, Runnable task) {
+    public static <T> CompletableFuture<Void> thenRunAsync(CompletableFuture<T> future, Runnable task) {
         return future.thenRunAsync(task, threads());
     }
 

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The fields that a submission reads and writes through a [VarHandle].
 final class Handles {
-    private static final Map<VarHandle, String> FIELDS =
-            Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<VarHandle, String> FIELDS = Collections.synchronizedMap(new WeakHashMap<>());
 
     private Handles() {}
 

@@ -17,8 +17,7 @@ public final class Hooks {
     /// Before a field is read or written.
     ///
     /// @param owner the class's name for a static field
-    public static void field(
-            Object owner, String name, boolean isVolatile, boolean writes, String where) {
+    public static void field(Object owner, String name, boolean isVolatile, boolean writes, String where) {
         Execution run = Execution.current;
         Worker me = run.running;
         if (me == null || owner == null) {
@@ -53,21 +52,19 @@ public final class Hooks {
         }
         if (run.trace != null) {
             String text = Values.shown(read.value());
-            String old =
-                    read.missed().isEmpty()
-                            ? ""
-                            : ", an old value: it may not see the write in line "
-                                    + read.missed().substring(read.missed().indexOf(':') + 1);
+            String old = read.missed().isEmpty()
+                    ? ""
+                    : ", an old value: it may not see the write in line "
+                            + read.missed().substring(read.missed().indexOf(':') + 1);
             String name = run.trace.field(reached);
-            run.trace.add(
-                    new Trace.Event(
-                            me,
-                            reached.where(),
-                            "reads " + name + ": " + text + old,
-                            name,
-                            text,
-                            Trace.Effect.READ,
-                            reached.location()));
+            run.trace.add(new Trace.Event(
+                    me,
+                    reached.where(),
+                    "reads " + name + ": " + text + old,
+                    name,
+                    text,
+                    Trace.Effect.READ,
+                    reached.location()));
         }
         return read.value();
     }
@@ -89,15 +86,14 @@ public final class Hooks {
         if (run.trace != null) {
             String text = Values.shown(value);
             String name = run.trace.field(reached);
-            run.trace.add(
-                    new Trace.Event(
-                            me,
-                            reached.where(),
-                            "writes " + name + ": " + text,
-                            name,
-                            text,
-                            Trace.Effect.WRITE,
-                            reached.location()));
+            run.trace.add(new Trace.Event(
+                    me,
+                    reached.where(),
+                    "writes " + name + ": " + text,
+                    name,
+                    text,
+                    Trace.Effect.WRITE,
+                    reached.location()));
         }
     }
 
@@ -130,15 +126,14 @@ public final class Hooks {
         boolean isBoolean = reached.location().owner() instanceof boolean[];
         String text = Values.shown(isBoolean ? Byte.valueOf((byte) 1).equals(value) : value);
         run.trace.name(value, reached.name());
-        run.trace.add(
-                new Trace.Event(
-                        run.running,
-                        reached.where(),
-                        (reached.writes() ? "writes " : "reads ") + reached.name() + ": " + text,
-                        reached.name(),
-                        text,
-                        reached.writes() ? Trace.Effect.WRITE : Trace.Effect.READ,
-                        reached.location()));
+        run.trace.add(new Trace.Event(
+                run.running,
+                reached.where(),
+                (reached.writes() ? "writes " : "reads ") + reached.name() + ": " + text,
+                reached.name(),
+                text,
+                reached.writes() ? Trace.Effect.WRITE : Trace.Effect.READ,
+                reached.location()));
     }
 
     /// After a reference was read from a final field.
@@ -236,22 +231,14 @@ public final class Hooks {
         String full = name.isEmpty() ? call : name + "." + call;
         String result = Values.shown(value);
         boolean atomic = Use.of(object) == Use.ATOMIC;
-        String what =
-                atomic && method.equals("get") && argument == null
-                        ? "reads " + (name.isEmpty() ? "" : name + ": ") + result
-                        : atomic && method.equals("set")
-                                ? "writes "
-                                        + (name.isEmpty() ? "" : name + ": ")
-                                        + Values.shown(argument)
-                                : isVoid || method.startsWith("add")
-                                        ? "calls " + full
-                                        : "gets " + result + " from " + full;
-        Trace.Effect effect =
-                !Use.writes(object, method)
-                        ? Trace.Effect.READ
-                        : method.equals("set") || method.startsWith("put")
-                                ? Trace.Effect.WRITE
-                                : Trace.Effect.UPDATE;
+        String what = atomic && method.equals("get") && argument == null
+                ? "reads " + (name.isEmpty() ? "" : name + ": ") + result
+                : atomic && method.equals("set")
+                        ? "writes " + (name.isEmpty() ? "" : name + ": ") + Values.shown(argument)
+                        : isVoid || method.startsWith("add") ? "calls " + full : "gets " + result + " from " + full;
+        Trace.Effect effect = !Use.writes(object, method)
+                ? Trace.Effect.READ
+                : method.equals("set") || method.startsWith("put") ? Trace.Effect.WRITE : Trace.Effect.UPDATE;
         return new Trace.Event(
                 me,
                 where,

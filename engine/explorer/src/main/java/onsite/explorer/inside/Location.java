@@ -9,9 +9,7 @@ record Location(Object owner, String part) {
     @Override
     @SuppressWarnings("ReferenceEquality") // the same object, not an equal one
     public boolean equals(Object other) {
-        return other instanceof Location(Object its, String name)
-                && its == owner
-                && name.equals(part);
+        return other instanceof Location(Object its, String name) && its == owner && name.equals(part);
     }
 
     @Override

@@ -67,8 +67,7 @@ final class Locks {
     }
 
     /// @param nanos 0 to wait without a timeout
-    static void await(Execution run, Worker me, Object object, long nanos)
-            throws InterruptedException {
+    static void await(Execution run, Worker me, Object object, long nanos) throws InterruptedException {
         Monitor monitor = owned(run, me, object);
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -85,9 +84,7 @@ final class Locks {
         me.action = "wait";
         me.timedOut = false;
         me.deadline = nanos == 0 ? Long.MAX_VALUE : run.nanos + nanos;
-        run.waitUntil(
-                me,
-                () -> !monitor.waiting.contains(me) || me.timedOut || me.thread.isInterrupted());
+        run.waitUntil(me, () -> !monitor.waiting.contains(me) || me.timedOut || me.thread.isInterrupted());
         me.deadline = Long.MAX_VALUE;
         boolean interrupted = monitor.waiting.remove(me) && Thread.interrupted();
         me.action = "lock";
@@ -113,7 +110,8 @@ final class Locks {
             woken = List.of(woken.get(run.search.choose(woken.size(), true)));
         }
         if (run.trace != null) {
-            String names = String.join(" and ", woken.stream().map(worker -> worker.name).toList());
+            String names = String.join(
+                    " and ", woken.stream().map(worker -> worker.name).toList());
             run.trace.add(me, me.where, "wakes " + (names.isEmpty() ? "nobody" : names));
         }
         monitor.waiting.removeAll(woken);

@@ -97,8 +97,7 @@ public final class Main {
         print(fields.stream().map(field -> field.replaceAll("\\s", " ")).toArray(String[]::new));
     }
 
-    private void explore(Path submission, Path solution, List<Task> tasks, int seed)
-            throws IOException {
+    private void explore(Path submission, Path solution, List<Task> tasks, int seed) throws IOException {
         var reference = new Classes(solution);
         reference.weave();
         var submitted = new Classes(submission);
@@ -107,9 +106,7 @@ public final class Main {
         Optional<Sequences.BrokenRule> rule = Optional.empty();
         for (int i = 0; i < tasks.size() && rule.isEmpty(); i++) {
             Task task = tasks.get(i);
-            var sequences =
-                    new Sequences(
-                            new Program(submitted, i), new Program(reference, i), task.interrupts);
+            var sequences = new Sequences(new Program(submitted, i), new Program(reference, i), task.interrupts);
             rule = sequences.explore(task.sequences);
             broken = i;
         }
@@ -121,12 +118,11 @@ public final class Main {
                 var specification = new Specification(new Program(reference, i));
                 var diagnosis = new Diagnosis(specification, tasks.get(i).prints.orElse(null));
                 var program = new Program(submitted, i);
-                var alike =
-                        switch (tasks.get(i).depth) {
-                            case "PICKED" -> picked;
-                            case "LARGE" -> large;
-                            default -> explorations;
-                        };
+                var alike = switch (tasks.get(i).depth) {
+                    case "PICKED" -> picked;
+                    case "LARGE" -> large;
+                    default -> explorations;
+                };
                 alike.put(i, new Exploration(program, diagnosis, tasks.get(i).early, seed));
             }
         }
@@ -141,8 +137,7 @@ public final class Main {
         }
         if (rule.isPresent()) {
             print(broken, rule.get());
-        } else if (!finds(picked, each -> each.glance(false))
-                && !finds(large, each -> each.glance(true))) {
+        } else if (!finds(picked, each -> each.glance(false)) && !finds(large, each -> each.glance(true))) {
             print("passed", "" + (runs(explorations) + runs(picked) + runs(large)));
         }
     }
@@ -163,12 +158,10 @@ public final class Main {
             boolean oldValues = level > Limits.DEVIATIONS;
             int levels = (oldValues ? Exploration.LEVELS : Limits.DEVIATIONS + 1) - level;
             int[] searches = {levels * programs.size()};
-            Function<Exploration, Optional<Finding>> search =
-                    program -> {
-                        int left = Limits.ALL_RUNS - runs(programs);
-                        return program.explore(
-                                level, Math.max(Limits.RUNS_MIN, left / searches[0]--));
-                    };
+            Function<Exploration, Optional<Finding>> search = program -> {
+                int left = Limits.ALL_RUNS - runs(programs);
+                return program.explore(level, Math.max(Limits.RUNS_MIN, left / searches[0]--));
+            };
             // A wrong result explains more than a data race, so it gets a chance first.
             if (finds(programs, search) || level > 0 && finds(programs, Exploration::race)) {
                 return true;
@@ -181,8 +174,7 @@ public final class Main {
         return programs.values().stream().mapToInt(Exploration::runs).sum();
     }
 
-    private boolean finds(
-            Map<Integer, Exploration> programs, Function<Exploration, Optional<Finding>> search) {
+    private boolean finds(Map<Integer, Exploration> programs, Function<Exploration, Optional<Finding>> search) {
         for (var program : programs.entrySet()) {
             Optional<Finding> finding = search.apply(program.getValue());
             if (finding.isPresent()) {
@@ -199,13 +191,7 @@ public final class Main {
         Execution run = finding.run().execution();
         if (run.trace != null) {
             for (Trace.Event event : run.trace.relevant(finding.stuck())) {
-                print(
-                        "step",
-                        event.thread().name,
-                        event.where(),
-                        event.what(),
-                        event.variable(),
-                        event.value());
+                print("step", event.thread().name, event.where(), event.what(), event.variable(), event.value());
             }
         }
         for (Worker worker : finding.stuck()) {

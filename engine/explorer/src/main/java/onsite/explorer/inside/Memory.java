@@ -66,8 +66,6 @@ final class Memory {
             read = last - search.chooseValue(options);
             seen.put(reader, new View(read, read < last));
         }
-        return read == last
-                ? new Read(newest, "")
-                : new Read(all.get(read).value, all.get(last).where);
+        return read == last ? new Read(newest, "") : new Read(all.get(read).value, all.get(last).where);
     }
 }

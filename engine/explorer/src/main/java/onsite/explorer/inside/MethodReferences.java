@@ -25,38 +25,34 @@ import java.util.Map;
 /// Turns method references such as `Thread::start` into lambdas. Otherwise the JDK would make the
 /// call, and [MethodWeaver] would never see it.
 final class MethodReferences {
-    private static final Map<Kind, Opcode> CALLS =
-            Map.of(
-                    Kind.STATIC, Opcode.INVOKESTATIC,
-                    Kind.INTERFACE_STATIC, Opcode.INVOKESTATIC,
-                    Kind.VIRTUAL, Opcode.INVOKEVIRTUAL,
-                    Kind.INTERFACE_VIRTUAL, Opcode.INVOKEINTERFACE);
+    private static final Map<Kind, Opcode> CALLS = Map.of(
+            Kind.STATIC, Opcode.INVOKESTATIC,
+            Kind.INTERFACE_STATIC, Opcode.INVOKESTATIC,
+            Kind.VIRTUAL, Opcode.INVOKEVIRTUAL,
+            Kind.INTERFACE_VIRTUAL, Opcode.INVOKEINTERFACE);
 
     private final ClassModel model;
     private final List<Lambda> lambdas = new ArrayList<>();
     private int line;
 
     /// A method of ours that calls the target.
-    private record Lambda(
-            String name, MethodTypeDesc types, DirectMethodHandleDesc target, int line) {}
+    private record Lambda(String name, MethodTypeDesc types, DirectMethodHandleDesc target, int line) {}
 
     private MethodReferences(ClassModel model) {
         this.model = model;
     }
 
     static ClassModel asLambdas(ClassFile format, ClassModel model) {
-        boolean hasAny =
-                model.methods().stream()
-                        .flatMap(method -> method.code().stream())
-                        .flatMap(CodeModel::elementStream)
-                        .anyMatch(MethodReferences::isReference);
+        boolean hasAny = model.methods().stream()
+                .flatMap(method -> method.code().stream())
+                .flatMap(CodeModel::elementStream)
+                .anyMatch(MethodReferences::isReference);
         if (!hasAny) {
             return model;
         }
         var references = new MethodReferences(model);
-        ClassTransform transform =
-                ClassTransform.transformingMethodBodies(references::replace)
-                        .andThen(ClassTransform.endHandler(references::addLambdas));
+        ClassTransform transform = ClassTransform.transformingMethodBodies(references::replace)
+                .andThen(ClassTransform.endHandler(references::addLambdas));
         return format.parse(format.transformClass(model, transform));
     }
 
@@ -86,14 +82,9 @@ final class MethodReferences {
         var lambda = new Lambda("lambda$reference$" + lambdas.size(), types, target, line);
         lambdas.add(lambda);
         Kind kind = model.flags().has(AccessFlag.INTERFACE) ? Kind.INTERFACE_STATIC : Kind.STATIC;
-        arguments[1] =
-                MethodHandleDesc.ofMethod(kind, model.thisClass().asSymbol(), lambda.name, types);
-        code.invokedynamic(
-                DynamicCallSiteDesc.of(
-                        site.bootstrapMethod(),
-                        site.name().stringValue(),
-                        site.typeSymbol(),
-                        arguments));
+        arguments[1] = MethodHandleDesc.ofMethod(kind, model.thisClass().asSymbol(), lambda.name, types);
+        code.invokedynamic(DynamicCallSiteDesc.of(
+                site.bootstrapMethod(), site.name().stringValue(), site.typeSymbol(), arguments));
     }
 
     private void addLambdas(ClassBuilder type) {

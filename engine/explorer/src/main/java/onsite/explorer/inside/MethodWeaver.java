@@ -145,7 +145,8 @@ final class MethodWeaver implements CodeTransform {
                 }
             }
             case FieldInstruction field when constructed -> field(code, field);
-            case ArrayLoadInstruction load when constructed -> {
+            case ArrayLoadInstruction load
+            when constructed -> {
                 code.dup2();
                 element(code, false);
                 code.with(load);
@@ -157,7 +158,8 @@ final class MethodWeaver implements CodeTransform {
                 Boxes.box(code, load.typeKind());
                 hook(code, "value", CD_void, CD_Object);
             }
-            case ArrayStoreInstruction store when constructed -> {
+            case ArrayStoreInstruction store
+            when constructed -> {
                 code.storeLocal(store.typeKind(), free);
                 code.dup2();
                 element(code, true);
@@ -265,8 +267,7 @@ final class MethodWeaver implements CodeTransform {
     /// A pool of the submission gets its threads from us.
     private void controlThreads(CodeBuilder code) {
         if (unfinished == 0) {
-            throw new Unsupported(
-                    where() + "\tOnsite can't check classes that extend ThreadPoolExecutor yet.");
+            throw new Unsupported(where() + "\tOnsite can't check classes that extend ThreadPoolExecutor yet.");
         }
         code.dup();
         hook(code, "controlThreads", CD_void, CD_Object);
@@ -303,16 +304,7 @@ final class MethodWeaver implements CodeTransform {
         Boxes.box(code, result);
         code.loadConstant(result == TypeKind.VOID ? 1 : 0).aload(free);
         describeArguments(code, types, name, slots);
-        hook(
-                code,
-                "returned",
-                CD_void,
-                CD_Object,
-                CD_boolean,
-                CD_Object,
-                CD_String,
-                CD_Object,
-                CD_String);
+        hook(code, "returned", CD_void, CD_Object, CD_boolean, CD_Object, CD_String, CD_Object, CD_String);
     }
 
     private void describe(CodeBuilder code, MethodTypeDesc types, String name, int[] slots) {
@@ -320,8 +312,7 @@ final class MethodWeaver implements CodeTransform {
         describeArguments(code, types, name, slots);
     }
 
-    private void describeArguments(
-            CodeBuilder code, MethodTypeDesc types, String name, int[] slots) {
+    private void describeArguments(CodeBuilder code, MethodTypeDesc types, String name, int[] slots) {
         code.loadConstant(name);
         if (types.parameterCount() == 0) {
             code.aconst_null();

@@ -9,7 +9,10 @@ final class Monitor {
     final Object object;
     final Clock clock = new Clock();
     final List<Worker> waiting = new ArrayList<>();
-    @Nullable Worker owner;
+
+    @Nullable
+    Worker owner;
+
     int depth;
 
     /// Where its owner took it.

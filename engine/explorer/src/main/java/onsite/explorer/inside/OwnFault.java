@@ -20,8 +20,7 @@ final class OwnFault {
         }
         for (StackTraceElement frame : thrown.getStackTrace()) {
             if (frame.getModuleName() == null) {
-                return thrown instanceof RuntimeException
-                        && SCHEDULER.contains(frame.getClassName());
+                return thrown instanceof RuntimeException && SCHEDULER.contains(frame.getClassName());
             }
         }
         return false;

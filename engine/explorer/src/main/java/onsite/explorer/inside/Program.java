@@ -84,28 +84,24 @@ final class Program {
             var own = new ArrayList<Call>();
             thread.getValue().forEach(call -> own.add(new Call(call.getKey())));
             calls.add(own);
-            Runnable body =
-                    () -> {
-                        Worker me = workers.get(index);
-                        if (order == null && thread.getKey().equals(AFTERWARDS)) {
-                            awaitOthers(execution, me, workers);
+            Runnable body = () -> {
+                Worker me = workers.get(index);
+                if (order == null && thread.getKey().equals(AFTERWARDS)) {
+                    awaitOthers(execution, me, workers);
+                }
+                for (int i = 0; i < own.size(); i++) {
+                    int id = id(index, i);
+                    if (order != null) {
+                        execution.waitUntil(
+                                me, () -> position[0] < order.size() && thread(order.get(position[0])) == index);
+                        if (order.get(position[0]) != id) {
+                            continue;
                         }
-                        for (int i = 0; i < own.size(); i++) {
-                            int id = id(index, i);
-                            if (order != null) {
-                                execution.waitUntil(
-                                        me,
-                                        () ->
-                                                position[0] < order.size()
-                                                        && thread(order.get(position[0])) == index);
-                                if (order.get(position[0]) != id) {
-                                    continue;
-                                }
-                            }
-                            make(execution, me, own.get(i), thread.getValue().get(i).getValue());
-                            position[0]++;
-                        }
-                    };
+                    }
+                    make(execution, me, own.get(i), thread.getValue().get(i).getValue());
+                    position[0]++;
+                }
+            };
             workers.add(execution.add(thread.getKey(), Worker.Kind.PROGRAM, body));
         }
         workers.forEach(worker -> worker.thread.start());
@@ -129,12 +125,9 @@ final class Program {
         /// What can be compared with the reference: exceptions may differ.
         List<String> replies() {
             return calls.stream()
-                    .map(call ->
-                            !call.returned()
-                                    ? "waits"
-                                    : call.interrupted
-                                            ? "interrupted"
-                                            : call.threw ? "throws" : "returns " + call.result)
+                    .map(call -> !call.returned()
+                            ? "waits"
+                            : call.interrupted ? "interrupted" : call.threw ? "throws" : "returns " + call.result)
                     .toList();
         }
 
@@ -154,14 +147,13 @@ final class Program {
         var workers = new ArrayList<Worker>();
         List<Map.Entry<String, Callable<Object>>> all =
                 threads().values().stream().flatMap(List::stream).toList();
-        Runnable body =
-                () -> {
-                    for (int id : order) {
-                        var call = new Call(all.get(id).getKey());
-                        calls.add(call);
-                        make(execution, workers.getFirst(), call, all.get(id).getValue());
-                    }
-                };
+        Runnable body = () -> {
+            for (int id : order) {
+                var call = new Call(all.get(id).getKey());
+                calls.add(call);
+                make(execution, workers.getFirst(), call, all.get(id).getValue());
+            }
+        };
         Worker worker = execution.add("T", Worker.Kind.PROGRAM, body);
         workers.add(worker);
         worker.thread.start();
@@ -198,10 +190,9 @@ final class Program {
             call.result = "InterruptedException";
         } catch (Throwable e) {
             call.threw = true;
-            call.result =
-                    e instanceof AssertionError
-                            ? String.valueOf(e.getMessage())
-                            : e.getClass().getSimpleName();
+            call.result = e instanceof AssertionError
+                    ? String.valueOf(e.getMessage())
+                    : e.getClass().getSimpleName();
             call.rule = e instanceof AssertionError;
             if (OwnFault.is(e)) {
                 call.ownFault = true;
@@ -232,9 +223,7 @@ final class Program {
                 throw cause;
             }
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw OwnFault.is(cause)
-                    ? new IllegalStateException(cause)
-                    : new ConstructorFailed(cause);
+            throw OwnFault.is(cause) ? new IllegalStateException(cause) : new ConstructorFailed(cause);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

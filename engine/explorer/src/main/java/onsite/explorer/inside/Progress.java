@@ -16,7 +16,8 @@ final class Progress {
     /// When something happened that hadn't happened before.
     private int news;
 
-    private record Action(Worker worker, String what, @Nullable Object value) {}
+    private record Action(
+            Worker worker, String what, @Nullable Object value) {}
 
     /// Something happened that can't be undone: a call returned, or a word was printed.
     void advances(int step) {
@@ -28,9 +29,7 @@ final class Progress {
 
     /// @param value that a thread got or wrote
     void acts(int step, Worker worker, String what, @Nullable Object value) {
-        boolean isNew =
-                step < advanced + Limits.PATIENCE
-                        || actions.add(new Action(worker, what, comparable(value)));
+        boolean isNew = step < advanced + Limits.PATIENCE || actions.add(new Action(worker, what, comparable(value)));
         if (isNew) {
             busy.clear();
             news = step;

@@ -9,10 +9,9 @@ import java.util.stream.Stream;
 
 /// Finds the method of [StandIns] or [StaticStandIns] that replaces one of the JDK.
 final class Replacements {
-    private static final List<Method> OF_OBJECTS =
-            Stream.of(StandIns.class, FutureStandIns.class)
-                    .flatMap(type -> Stream.of(type.getMethods()))
-                    .toList();
+    private static final List<Method> OF_OBJECTS = Stream.of(StandIns.class, FutureStandIns.class)
+            .flatMap(type -> Stream.of(type.getMethods()))
+            .toList();
     private static final List<Method> OF_CLASSES = List.of(StaticStandIns.class.getMethods());
 
     private Replacements() {}
@@ -21,11 +20,12 @@ final class Replacements {
     record Replacement(ClassDesc owner, MethodTypeDesc types) {}
 
     /// @param owner the class that declares the method, such as `java/lang/Thread`
-    static Optional<Replacement> find(
-            String owner, String name, MethodTypeDesc types, boolean isStatic) {
+    static Optional<Replacement> find(String owner, String name, MethodTypeDesc types, boolean isStatic) {
         if (isStatic) {
             return StaticStandIns.OWNERS.contains(owner)
-                    ? named(OF_CLASSES, name).filter(found -> found.types.equals(types)).findFirst()
+                    ? named(OF_CLASSES, name)
+                            .filter(found -> found.types.equals(types))
+                            .findFirst()
                     : Optional.empty();
         }
         return named(OF_OBJECTS, name)

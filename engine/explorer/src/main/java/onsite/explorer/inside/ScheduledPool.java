@@ -43,8 +43,7 @@ final class ScheduledPool extends AbstractExecutorService implements ScheduledEx
 
         @Override
         public int compareTo(Delayed other) {
-            return Long.compare(
-                    getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+            return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
         }
 
         private boolean isObsolete() {
@@ -53,13 +52,10 @@ final class ScheduledPool extends AbstractExecutorService implements ScheduledEx
 
         private Scheduled<T> start() {
             coming++;
-            Execution.current.threads.later(
-                    at - Execution.current.nanos,
-                    this::isObsolete,
-                    () -> {
-                        pool.execute(this::runWhenDue);
-                        arrived();
-                    });
+            Execution.current.threads.later(at - Execution.current.nanos, this::isObsolete, () -> {
+                pool.execute(this::runWhenDue);
+                arrived();
+            });
             return this;
         }
 
@@ -91,16 +87,13 @@ final class ScheduledPool extends AbstractExecutorService implements ScheduledEx
     }
 
     @Override
-    public ScheduledFuture<?> scheduleAtFixedRate(
-            Runnable task, long delay, long period, TimeUnit unit) {
-        return new Scheduled<>(Executors.callable(task), unit.toNanos(delay), unit.toNanos(period))
-                .start();
+    public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
+        return new Scheduled<>(Executors.callable(task), unit.toNanos(delay), unit.toNanos(period)).start();
     }
 
     /// Tasks take no time unless they sleep, so there's hardly a difference.
     @Override
-    public ScheduledFuture<?> scheduleWithFixedDelay(
-            Runnable task, long delay, long pause, TimeUnit unit) {
+    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long pause, TimeUnit unit) {
         return scheduleAtFixedRate(task, delay, pause, unit);
     }
 

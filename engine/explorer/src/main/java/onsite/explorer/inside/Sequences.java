@@ -27,12 +27,7 @@ final class Sequences {
     /// @param calls that show it
     /// @param steps what each of them does
     /// @param facts as in [Finding]
-    record BrokenRule(
-            String name,
-            String sentence,
-            List<String> calls,
-            List<String> steps,
-            List<List<String>> facts) {
+    record BrokenRule(String name, String sentence, List<String> calls, List<String> steps, List<List<String>> facts) {
         BrokenRule(String name, String sentence, List<String> calls, List<String> steps) {
             this(name, sentence, calls, steps, List.of());
         }
@@ -84,8 +79,7 @@ final class Sequences {
     }
 
     private static boolean differs(Program.Alone right, Program.Alone actual) {
-        return !right.replies().equals(actual.replies())
-                || !right.printed().equals(actual.printed());
+        return !right.replies().equals(actual.replies()) || !right.printed().equals(actual.printed());
     }
 
     /// Leaves out each call that isn't needed to see the difference.
@@ -109,7 +103,8 @@ final class Sequences {
                 && actual.replies().get(last).equals(right.replies().get(last))) {
             last++;
         }
-        List<Call> calls = actual.calls().subList(0, Math.min(last + 1, actual.calls().size()));
+        List<Call> calls =
+                actual.calls().subList(0, Math.min(last + 1, actual.calls().size()));
         List<String> texts = calls.stream().map(call -> call.text).toList();
         List<String> steps = calls.stream().map(Sequences::step).toList();
         if (last >= calls.size() || last >= right.calls().size()) {
@@ -119,19 +114,16 @@ final class Sequences {
         Call call = calls.getLast();
         Call wanted = right.calls().get(last);
         if (call.threw && !wanted.threw) {
-            return new BrokenRule(
-                    "Exception", call.text + " throws " + call.result + ".", texts, steps);
+            return new BrokenRule("Exception", call.text + " throws " + call.result + ".", texts, steps);
         }
-        String sentence =
-                call.text
-                        + (call.returned() ? did(call) : " waits forever")
-                        + (wanted.returned()
-                                ? call.returned() && !call.interrupted
-                                        ? " instead of " + value(wanted) + "."
-                                        : ", but it should return" + of(wanted) + "."
-                                : ", but it should wait.");
-        return new BrokenRule(
-                call.returned() ? "Wrong result" : "Endless wait", sentence, texts, steps);
+        String sentence = call.text
+                + (call.returned() ? did(call) : " waits forever")
+                + (wanted.returned()
+                        ? call.returned() && !call.interrupted
+                                ? " instead of " + value(wanted) + "."
+                                : ", but it should return" + of(wanted) + "."
+                        : ", but it should wait.");
+        return new BrokenRule(call.returned() ? "Wrong result" : "Endless wait", sentence, texts, steps);
     }
 
     private static String did(Call call) {

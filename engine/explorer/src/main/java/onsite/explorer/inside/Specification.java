@@ -107,11 +107,10 @@ final class Specification {
             int[] position = new int[run.calls().size()];
             order.forEach(call -> position[Program.thread(call)] = Program.index(call) + 1);
             skipInterrupted(position);
-            List<Integer> open =
-                    IntStream.range(0, position.length)
-                            .filter(i -> position[i] < run.calls().get(i).size())
-                            .boxed()
-                            .toList();
+            List<Integer> open = IntStream.range(0, position.length)
+                    .filter(i -> position[i] < run.calls().get(i).size())
+                    .boxed()
+                    .toList();
             if (open.stream().noneMatch(i -> isOver(next(i, position)))) {
                 boolean collecting = wanted != null && !wanted.returned();
                 if (!collecting) {
@@ -120,8 +119,7 @@ final class Specification {
             }
             for (int thread : open) {
                 Call call = next(thread, position);
-                boolean mayCome =
-                        isOver(call) || !isWhole() && call.begin > 0 && call.begin <= until;
+                boolean mayCome = isOver(call) || !isWhole() && call.begin > 0 && call.begin <= until;
                 if (!mayCome || open.stream().anyMatch(i -> next(i, position).precedes(call))) {
                     continue;
                 }
@@ -160,11 +158,10 @@ final class Specification {
 
         /// Everything that returned is explained. The rest has to wait in the reference, too.
         private boolean isEnd(List<Integer> order, List<Integer> open, int[] position) {
-            boolean allWait =
-                    open.stream()
-                            .filter(thread -> run.threads().get(thread).call != null)
-                            .map(thread -> Program.id(thread, position[thread]))
-                            .noneMatch(id -> after(with(order, id)).returned());
+            boolean allWait = open.stream()
+                    .filter(thread -> run.threads().get(thread).call != null)
+                    .map(thread -> Program.id(thread, position[thread]))
+                    .noneMatch(id -> after(with(order, id)).returned());
             return allWait && after(order).printed().equals(run.execution().printed);
         }
 

@@ -111,8 +111,7 @@ public final class StandIns {
     }
 
     @SuppressWarnings("WaitNotInLoop") // the submission has the loop
-    public static boolean await(Condition condition, long time, TimeUnit unit)
-            throws InterruptedException {
+    public static boolean await(Condition condition, long time, TimeUnit unit) throws InterruptedException {
         return limited(
                 condition,
                 "await",
@@ -131,8 +130,7 @@ public final class StandIns {
         return end - Execution.current.nanos;
     }
 
-    public static boolean await(CountDownLatch latch, long time, TimeUnit unit)
-            throws InterruptedException {
+    public static boolean await(CountDownLatch latch, long time, TimeUnit unit) throws InterruptedException {
         return limited(
                 latch,
                 "await",
@@ -144,8 +142,7 @@ public final class StandIns {
                 false);
     }
 
-    public static boolean tryAcquire(Semaphore semaphore, long time, TimeUnit unit)
-            throws InterruptedException {
+    public static boolean tryAcquire(Semaphore semaphore, long time, TimeUnit unit) throws InterruptedException {
         return limited(
                 semaphore,
                 "tryAcquire",
@@ -157,10 +154,8 @@ public final class StandIns {
                 false);
     }
 
-    public static @Nullable Object poll(BlockingQueue<?> queue, long time, TimeUnit unit)
-            throws InterruptedException {
-        return StandIns.<@Nullable Object>limited(
-                queue, "poll", unit.toNanos(time), queue::take, null);
+    public static @Nullable Object poll(BlockingQueue<?> queue, long time, TimeUnit unit) throws InterruptedException {
+        return StandIns.<@Nullable Object>limited(queue, "poll", unit.toNanos(time), queue::take, null);
     }
 
     public static boolean offer(BlockingQueue<Object> queue, Object item, long time, TimeUnit unit)
@@ -179,20 +174,19 @@ public final class StandIns {
     public static @Nullable Object get(Future<?> future, long time, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
         var failure = new ExecutionException[1];
-        Object result =
-                StandIns.<@Nullable Object>limited(
-                        future,
-                        "get",
-                        unit.toNanos(time),
-                        () -> {
-                            try {
-                                return future.get();
-                            } catch (ExecutionException e) {
-                                failure[0] = e;
-                                return null;
-                            }
-                        },
-                        LATE);
+        Object result = StandIns.<@Nullable Object>limited(
+                future,
+                "get",
+                unit.toNanos(time),
+                () -> {
+                    try {
+                        return future.get();
+                    } catch (ExecutionException e) {
+                        failure[0] = e;
+                        return null;
+                    }
+                },
+                LATE);
         if (failure[0] != null) {
             throw failure[0];
         }
@@ -245,17 +239,13 @@ public final class StandIns {
     }
 
     public static @Nullable Object merge(
-            Map<Object, Object> map,
-            Object key,
-            Object value,
-            BiFunction<Object, Object, Object> sum) {
+            Map<Object, Object> map, Object key, Object value, BiFunction<Object, Object, Object> sum) {
         return alone(map, "merge", key, () -> map.merge(key, value, sum));
     }
 
     /// Of an object whose class doesn't override it, it would be another number in every run.
     public static int hashCode(Object object) throws NoSuchMethodException {
-        boolean isIdentity =
-                object.getClass().getMethod("hashCode").getDeclaringClass() == Object.class;
+        boolean isIdentity = object.getClass().getMethod("hashCode").getDeclaringClass() == Object.class;
         return isIdentity ? Execution.current.identity(object) : object.hashCode();
     }
 
@@ -291,8 +281,7 @@ public final class StandIns {
         return Execution.current.random.nextBoolean();
     }
 
-    public static VarHandle findVarHandle(
-            MethodHandles.Lookup lookup, Class<?> owner, String field, Class<?> type)
+    public static VarHandle findVarHandle(MethodHandles.Lookup lookup, Class<?> owner, String field, Class<?> type)
             throws NoSuchFieldException, IllegalAccessException {
         return Handles.named(lookup.findVarHandle(owner, field, type), field);
     }
@@ -300,8 +289,7 @@ public final class StandIns {
     static Worker me() {
         Worker me = Execution.current.running;
         if (me == null) {
-            throw new Unsupported(
-                    "\tOnsite can't check constructors that wait for other threads yet.");
+            throw new Unsupported("\tOnsite can't check constructors that wait for other threads yet.");
         }
         return me;
     }
@@ -312,8 +300,7 @@ public final class StandIns {
 
     /// Waits without a timeout. When time has run out, [Execution] interrupts the thread.
     private static <T extends @Nullable Object> T limited(
-            Object object, String method, long nanos, Waiting<T> waiting, T late)
-            throws InterruptedException {
+            Object object, String method, long nanos, Waiting<T> waiting, T late) throws InterruptedException {
         Worker me = me();
         Hooks.call(object, method, null, me.where);
         me.timedOut = false;
@@ -337,12 +324,12 @@ public final class StandIns {
     }
 
     private interface Computation {
-        @Nullable Object run();
+        @Nullable
+        Object run();
     }
 
     /// Holds the lock of a thread-safe map while the submission computes a value for it.
-    private static @Nullable Object alone(
-            Map<Object, Object> map, String method, Object key, Computation computation) {
+    private static @Nullable Object alone(Map<Object, Object> map, String method, Object key, Computation computation) {
         Execution run = Execution.current;
         Worker me = run.running;
         if (me == null) {

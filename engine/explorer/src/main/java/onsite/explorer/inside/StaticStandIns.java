@@ -14,17 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Like [StandIns], for static methods of the classes in [#OWNERS].
 public final class StaticStandIns {
-    static final Set<String> OWNERS =
-            Set.of(
-                    "java/lang/Thread",
-                    "java/lang/Math",
-                    "java/lang/System",
-                    "java/time/Clock",
-                    "java/time/Instant",
-                    "java/util/concurrent/CompletableFuture",
-                    "java/util/concurrent/Executors",
-                    "java/util/concurrent/locks/LockSupport",
-                    Program.CLASS);
+    static final Set<String> OWNERS = Set.of(
+            "java/lang/Thread",
+            "java/lang/Math",
+            "java/lang/System",
+            "java/time/Clock",
+            "java/time/Instant",
+            "java/util/concurrent/CompletableFuture",
+            "java/util/concurrent/Executors",
+            "java/util/concurrent/locks/LockSupport",
+            Program.CLASS);
 
     private StaticStandIns() {}
 
@@ -158,8 +157,7 @@ public final class StaticStandIns {
         return new ScheduledPool(newFixedThreadPool(threads));
     }
 
-    public static ScheduledExecutorService newScheduledThreadPool(
-            int threads, ThreadFactory factory) {
+    public static ScheduledExecutorService newScheduledThreadPool(int threads, ThreadFactory factory) {
         return newScheduledThreadPool(threads);
     }
 
@@ -213,8 +211,7 @@ public final class StaticStandIns {
     /// Complains if an object of the submission still refers to a value.
     public static void mustForget(Object holder, Object value) {
         if (new Reachable(value).from(holder)) {
-            throw new AssertionError(
-                    value + " still takes up memory, although nobody can get it any more.");
+            throw new AssertionError(value + " still takes up memory, although nobody can get it any more.");
         }
     }
 

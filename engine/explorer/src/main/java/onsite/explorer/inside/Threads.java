@@ -28,15 +28,13 @@ final class Threads {
         if (me != null) {
             run.began(me);
         }
-        String name =
-                thread.getName().matches("(Thread-[0-9]+)?") // numbers differ from run to run
-                        ? nameOfNext(Worker.Kind.STARTED)
-                        : thread.getName();
-        Worker worker =
-                run.workers.stream()
-                        .filter(pooled -> pooled.thread == thread) // its factory is ours
-                        .findFirst()
-                        .orElseGet(() -> run.add(name, Worker.Kind.STARTED, thread));
+        String name = thread.getName().matches("(Thread-[0-9]+)?") // numbers differ from run to run
+                ? nameOfNext(Worker.Kind.STARTED)
+                : thread.getName();
+        Worker worker = run.workers.stream()
+                .filter(pooled -> pooled.thread == thread) // its factory is ours
+                .findFirst()
+                .orElseGet(() -> run.add(name, Worker.Kind.STARTED, thread));
         started.put(thread, worker);
         worker.thread.start();
         run.changed();
@@ -52,17 +50,16 @@ final class Threads {
     /// @param obsolete whether nobody needs it any more
     void later(long nanos, BooleanSupplier obsolete, Runnable task) {
         var timer = new Worker[1];
-        Runnable body =
-                () -> {
-                    Worker me = timer[0];
-                    me.timedOut = false;
-                    me.deadline = run.nanos + Math.max(0, nanos);
-                    run.waitUntil(me, () -> me.timedOut || obsolete.getAsBoolean());
-                    me.deadline = Long.MAX_VALUE;
-                    if (!obsolete.getAsBoolean()) {
-                        task.run();
-                    }
-                };
+        Runnable body = () -> {
+            Worker me = timer[0];
+            me.timedOut = false;
+            me.deadline = run.nanos + Math.max(0, nanos);
+            run.waitUntil(me, () -> me.timedOut || obsolete.getAsBoolean());
+            me.deadline = Long.MAX_VALUE;
+            if (!obsolete.getAsBoolean()) {
+                task.run();
+            }
+        };
         timer[0] = run.add(nameOfNext(Worker.Kind.POOLED), Worker.Kind.POOLED, body);
         timer[0].thread.start();
     }
@@ -115,18 +112,14 @@ final class Threads {
         Thread real = real(thread);
         run.began(me);
         run.tell(me, run.shared);
-        run.workers.stream()
-                .filter(worker -> worker.thread == real)
-                .forEach(worker -> worker.mayPass = true);
+        run.workers.stream().filter(worker -> worker.thread == real).forEach(worker -> worker.mayPass = true);
         run.changed();
     }
 
     private void pause(Worker me, long nanos, @Nullable Worker other) throws InterruptedException {
         me.timedOut = false;
         me.deadline = nanos == Long.MAX_VALUE ? nanos : run.nanos + nanos;
-        run.waitUntil(
-                me,
-                () -> me.timedOut || me.thread.isInterrupted() || other != null && other.finished);
+        run.waitUntil(me, () -> me.timedOut || me.thread.isInterrupted() || other != null && other.finished);
         me.deadline = Long.MAX_VALUE;
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -155,7 +148,9 @@ final class Threads {
 
     /// The thread that runs in its place.
     Thread real(Thread thread) {
-        return Optional.ofNullable(started.get(thread)).map(worker -> worker.thread).orElse(thread);
+        return Optional.ofNullable(started.get(thread))
+                .map(worker -> worker.thread)
+                .orElse(thread);
     }
 
     void interrupt(Worker me, Thread thread) {
@@ -166,10 +161,7 @@ final class Threads {
             if (worker.thread == real) {
                 worker.interrupted = true;
                 if (run.trace != null) {
-                    run.trace.add(
-                            me,
-                            "",
-                            worker == me ? "sets its interrupt flag" : "interrupts " + worker.name);
+                    run.trace.add(me, "", worker == me ? "sets its interrupt flag" : "interrupts " + worker.name);
                 }
             }
         }
@@ -179,11 +171,10 @@ final class Threads {
 
     void interrupt(String name) {
         Worker me = run.running;
-        Worker other =
-                run.workers.stream()
-                        .filter(worker -> worker.name.equals(name))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("no thread " + name));
+        Worker other = run.workers.stream()
+                .filter(worker -> worker.name.equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no thread " + name));
         if (me != null && interrupts) {
             interrupt(me, other.thread);
         }

@@ -56,25 +56,22 @@ final class Trace {
         for (Event event : events) {
             if (event.location != null) {
                 users.computeIfAbsent(event.location, _ -> new HashSet<>()).add(event.thread);
-                if (event.effect != Effect.READ || !event.location.owner().getClass().isArray()) {
+                if (event.effect != Effect.READ
+                        || !event.location.owner().getClass().isArray()) {
                     written.add(event.location);
                 }
             }
         }
         return events.stream()
-                .filter(event ->
-                        event.location == null
-                                || written.contains(event.location)
-                                        && users.getOrDefault(event.location, Set.of()).size() > 1)
+                .filter(event -> event.location == null
+                        || written.contains(event.location)
+                                && users.getOrDefault(event.location, Set.of()).size() > 1)
                 .toList();
     }
 
     /// A thread that does the same thing again and again does it once, unless it prints.
     void add(Event event) {
-        boolean repeated =
-                !events.isEmpty()
-                        && events.getLast().equals(event)
-                        && !event.what.startsWith("prints ");
+        boolean repeated = !events.isEmpty() && events.getLast().equals(event) && !event.what.startsWith("prints ");
         if (!repeated && events.size() < Limits.EVENTS) {
             events.add(event);
         }
@@ -101,8 +98,7 @@ final class Trace {
     /// they share a name: `lock`, `lock#2`.
     void name(@Nullable Object value, String field) {
         if (value != null && !names.containsKey(value)) {
-            boolean synchronizes =
-                    value.getClass() == Object.class || Use.of(value) == Use.CONCURRENT;
+            boolean synchronizes = value.getClass() == Object.class || Use.of(value) == Use.CONCURRENT;
             int number = synchronizes ? namesakes.merge(field, 1, Integer::sum) : 1;
             names.put(value, number == 1 ? field : field + "#" + number);
         }

@@ -20,20 +20,17 @@ enum Use {
     IRRELEVANT;
 
     private static final Set<String> READS =
-            Set.of(
-                    "get getOrDefault getFirst getLast contains containsAll containsKey containsValue"
-                            .split(" "));
+            Set.of("get getOrDefault getFirst getLast contains containsAll containsKey containsValue".split(" "));
     private static final Set<String> OTHER_READS =
-            Set.of(
-                    ("isEmpty size length peek peekFirst peekLast element first last firstKey lastKey"
-                                    + " firstEntry lastEntry indexOf lastIndexOf iterator keySet values"
-                                    + " entrySet stream forEach toString hashCode equals toArray charAt"
-                                    + " floorKey ceilingKey lowerKey higherKey floorEntry ceilingEntry"
-                                    + " lowerEntry higherEntry headMap tailMap subMap headSet tailSet"
-                                    + " subList nextSetBit cardinality intValue longValue getPlain"
-                                    + " getAcquire getVolatile getOpaque sum getCount availablePermits isLocked isDone"
-                                    + " isShutdown isTerminated isCancelled isHeldByCurrentThread")
-                            .split(" "));
+            Set.of(("isEmpty size length peek peekFirst peekLast element first last firstKey lastKey"
+                            + " firstEntry lastEntry indexOf lastIndexOf iterator keySet values"
+                            + " entrySet stream forEach toString hashCode equals toArray charAt"
+                            + " floorKey ceilingKey lowerKey higherKey floorEntry ceilingEntry"
+                            + " lowerEntry higherEntry headMap tailMap subMap headSet tailSet"
+                            + " subList nextSetBit cardinality intValue longValue getPlain"
+                            + " getAcquire getVolatile getOpaque sum getCount availablePermits isLocked isDone"
+                            + " isShutdown isTerminated isCancelled isHeldByCurrentThread")
+                    .split(" "));
 
     static Use of(Object object) {
         String name = typeOf(object).getName();
@@ -49,11 +46,10 @@ enum Use {
                 || name.equals("java.lang.StringBuffer")) {
             return SYNCHRONIZED;
         }
-        boolean container =
-                object instanceof Collection
-                        || object instanceof Map
-                        || name.equals("java.util.BitSet")
-                        || name.equals("java.lang.StringBuilder");
+        boolean container = object instanceof Collection
+                || object instanceof Map
+                || name.equals("java.util.BitSet")
+                || name.equals("java.lang.StringBuilder");
         // Immutable, unmodifiable and empty collections, and views such as a map's keys
         boolean itself = !name.contains("$") && !name.contains("Immutable");
         return container && itself ? UNSAFE : IRRELEVANT;
@@ -69,8 +65,7 @@ enum Use {
     }
 
     static boolean writes(Object object, String method) {
-        return !READS.contains(method) && !OTHER_READS.contains(method)
-                || method.equals("get") && reorders(object);
+        return !READS.contains(method) && !OTHER_READS.contains(method) || method.equals("get") && reorders(object);
     }
 
     /// Whether reading changes it: a `LinkedHashMap` can keep its entries in the order of access.

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// Values as text: the same for equal values, whatever class loader made them, and in every run.
 final class Values {
     private static final int LENGTH_MAX = 60;
-    private static final Pattern INTERNALS =
-            Pattern.compile("(?:[\\w.]+[.$])?(\\w+)@\\p{XDigit}+(?:\\[.*|…)?");
+    private static final Pattern INTERNALS = Pattern.compile("(?:[\\w.]+[.$])?(\\w+)@\\p{XDigit}+(?:\\[.*|…)?");
 
     /// As a collection prints it, with an address that changes with every run.
     private static final Pattern LAMBDA = Pattern.compile("[\\w.$]+\\$\\$Lambda/\\w+@\\p{XDigit}+");
@@ -16,21 +15,19 @@ final class Values {
     private Values() {}
 
     static String text(@Nullable Object value) {
-        String text =
-                switch (value) {
-                    case null -> "null";
-                    case Object[] array -> Arrays.deepToString(array);
-                    case int[] array -> Arrays.toString(array);
-                    case long[] array -> Arrays.toString(array);
-                    case boolean[] array -> Arrays.toString(array);
-                    default -> describesItself(value) ? value.toString() : name(value);
-                };
-        String line =
-                (text.contains("$$Lambda") ? LAMBDA.matcher(text).replaceAll("a lambda") : text)
-                        .replace('\n', ' ')
-                        .replace('\t', ' ')
-                        .replace("java.util.concurrent.locks.", "")
-                        .replace("java.util.concurrent.", "");
+        String text = switch (value) {
+            case null -> "null";
+            case Object[] array -> Arrays.deepToString(array);
+            case int[] array -> Arrays.toString(array);
+            case long[] array -> Arrays.toString(array);
+            case boolean[] array -> Arrays.toString(array);
+            default -> describesItself(value) ? value.toString() : name(value);
+        };
+        String line = (text.contains("$$Lambda") ? LAMBDA.matcher(text).replaceAll("a lambda") : text)
+                .replace('\n', ' ')
+                .replace('\t', ' ')
+                .replace("java.util.concurrent.locks.", "")
+                .replace("java.util.concurrent.", "");
         return line.length() <= LENGTH_MAX ? line : line.substring(0, LENGTH_MAX) + "…";
     }
 

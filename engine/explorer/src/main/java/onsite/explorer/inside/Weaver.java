@@ -18,39 +18,29 @@ final class Weaver {
     Weaver(Classes classes, ClassModel model) {
         this.classes = classes;
         this.model = model;
-        this.file =
-                model.findAttribute(Attributes.sourceFile())
-                        .map(SourceFileAttribute::sourceFile)
-                        .map(Object::toString)
-                        .orElse("");
+        this.file = model.findAttribute(Attributes.sourceFile())
+                .map(SourceFileAttribute::sourceFile)
+                .map(Object::toString)
+                .orElse("");
     }
 
     byte[] weave(ClassFile format) {
-        return format.transformClass(
-                model,
-                (type, element) -> {
-                    if (element instanceof MethodModel method && method.code().isPresent()) {
-                        int flags = method.flags().flagsMask() & ~AccessFlag.SYNCHRONIZED.mask();
-                        type.withMethod(
-                                method.methodName(),
-                                method.methodType(),
-                                flags,
-                                builder -> {
-                                    for (MethodElement each : method) {
-                                        switch (each) {
-                                            case CodeModel code ->
-                                                    builder.transformCode(
-                                                            code,
-                                                            new MethodWeaver(
-                                                                    classes, model, method, file));
-                                            case java.lang.classfile.AccessFlags _ -> {}
-                                            default -> builder.with(each);
-                                        }
-                                    }
-                                });
-                    } else {
-                        type.with(element);
+        return format.transformClass(model, (type, element) -> {
+            if (element instanceof MethodModel method && method.code().isPresent()) {
+                int flags = method.flags().flagsMask() & ~AccessFlag.SYNCHRONIZED.mask();
+                type.withMethod(method.methodName(), method.methodType(), flags, builder -> {
+                    for (MethodElement each : method) {
+                        switch (each) {
+                            case CodeModel code ->
+                                builder.transformCode(code, new MethodWeaver(classes, model, method, file));
+                            case java.lang.classfile.AccessFlags _ -> {}
+                            default -> builder.with(each);
+                        }
                     }
                 });
+            } else {
+                type.with(element);
+            }
+        });
     }
 }

@@ -28,10 +28,12 @@ final class Worker {
     final List<ReentrantLock> locks = new ArrayList<>();
 
     /// What it does next, while others run.
-    @Nullable Access pending;
+    @Nullable
+    Access pending;
 
     /// What it waits for; null if nothing but its turn.
-    @Nullable BooleanSupplier until;
+    @Nullable
+    BooleanSupplier until;
 
     /// Virtual time at which its wait ends by itself.
     long deadline = Long.MAX_VALUE;
@@ -51,7 +53,8 @@ final class Worker {
     boolean informed;
 
     /// The call of the program that it is in; null between calls.
-    @Nullable Call call;
+    @Nullable
+    Call call;
 
     boolean finished;
 
@@ -65,7 +68,8 @@ final class Worker {
     boolean mayPass;
 
     /// The synchronized collection that it called last, which locks itself.
-    @Nullable Object inside;
+    @Nullable
+    Object inside;
 
     /// How often its time has run out since the step [#napsSince].
     int naps;
@@ -80,7 +84,8 @@ final class Worker {
     String where = "";
 
     /// What it called or locked last, for a report about a thread that is stuck.
-    @Nullable Object target;
+    @Nullable
+    Object target;
 
     String action = "";
 
@@ -99,24 +104,20 @@ final class Worker {
         this.index = index;
         this.name = name;
         this.kind = kind;
-        this.thread =
-                newBuilder(task -> ready = task)
-                        .name(name)
-                        .unstarted(() -> {
-                            try {
-                                body.run();
-                            } finally {
-                                finished = true;
-                            }
-                        });
+        this.thread = newBuilder(task -> ready = task).name(name).unstarted(() -> {
+            try {
+                body.run();
+            } finally {
+                finished = true;
+            }
+        });
         clock.tick(index);
     }
 
     private static Constructor<?> builder() {
         try {
-            Constructor<?> constructor =
-                    Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder")
-                            .getDeclaredConstructor(Executor.class);
+            Constructor<?> constructor = Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder")
+                    .getDeclaredConstructor(Executor.class);
             constructor.setAccessible(true);
             return constructor;
         } catch (ReflectiveOperationException e) {

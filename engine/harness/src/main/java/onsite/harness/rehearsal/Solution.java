@@ -27,6 +27,8 @@ final class Solution {
 
     static final class ListNode {
         int val;
-        @Nullable ListNode next;
+
+        @Nullable
+        ListNode next;
     }
 }

@@ -105,12 +105,9 @@ public final class Arbitrary {
             arguments.add(
                     switch (example.arguments().get(i)) {
                         case Integer number -> number(range, length, random);
-                        case int[] numbers ->
-                                numbers(range, length, kinds, sorted, different, random);
+                        case int[] numbers -> numbers(range, length, kinds, sorted, different, random);
                         case ListValue list ->
-                                new ListValue(
-                                        numbers(range, length, kinds, sorted, different, random),
-                                        -1);
+                            new ListValue(numbers(range, length, kinds, sorted, different, random), -1);
                         case TreeValue tree -> tree(range, length, kinds, random);
                         case String text -> {
                             if (before.isEmpty() || random.chance(0.3)) {
@@ -133,18 +130,16 @@ public final class Arbitrary {
         return (int) random.between(range.low, Math.max(range.low, most));
     }
 
-    private static int[] numbers(
-            Range range, int length, int kinds, boolean sorted, boolean different, Rand random) {
+    private static int[] numbers(Range range, int length, int kinds, boolean sorted, boolean different, Rand random) {
         long zero = range.low < 0 ? -kinds / 2 : range.low;
         int low = (int) Math.max(range.low, zero);
         int high = (int) Math.min(range.high, (long) low + kinds - 1);
         if (low > high) {
             throw new Variant.Misfit("no numbers were seen");
         }
-        int[] numbers =
-                different && high - low + 1 >= length
-                        ? random.distinctInts(length, low, high)
-                        : random.ints(length, low, high);
+        int[] numbers = different && high - low + 1 >= length
+                ? random.distinctInts(length, low, high)
+                : random.ints(length, low, high);
         if (sorted) {
             Arrays.sort(numbers);
         }
@@ -155,19 +150,15 @@ public final class Arbitrary {
         int[] values = numbers(range, length, kinds, false, false, random);
         TreeValue shape = random.binaryTree(length, 0, 0);
         int[] next = {0};
-        return new TreeValue(
-                shape.levels().stream()
-                        .<@Nullable Integer>map(
-                                value -> value == null ? null : (Integer) values[next[0]++])
-                        .toList());
+        return new TreeValue(shape.levels().stream()
+                .<@Nullable Integer>map(value -> value == null ? null : (Integer) values[next[0]++])
+                .toList());
     }
 
     /// A part of a string, or the other one if the string is empty.
     private static String partOf(String text, String other, Rand random) {
         int from = random.between(0, text.length() / 2);
-        return text.isEmpty()
-                ? other
-                : text.substring(from, random.between(from + 1, text.length()));
+        return text.isEmpty() ? other : text.substring(from, random.between(from + 1, text.length()));
     }
 
     /// Some of the letters that were seen.

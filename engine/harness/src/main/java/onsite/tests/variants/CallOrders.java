@@ -16,9 +16,7 @@ final class CallOrders {
         all.add(new Variant<>("mostly the first method", CallOrders::mostlyFirst));
         all.add(new Variant<>("one method after the other", CallOrders::grouped));
         for (Variant<long[]> variant : Sequences.all()) {
-            all.add(
-                    new Variant<>(
-                            "arguments: " + variant.name(), calls -> rearranged(calls, variant)));
+            all.add(new Variant<>("arguments: " + variant.name(), calls -> rearranged(calls, variant)));
         }
         return all;
     }
@@ -26,10 +24,12 @@ final class CallOrders {
     /// Whatever stores values gets as many as possible, then answers.
     private static Calls mostlyFirst(Calls calls) {
         String method = calls.calls().getFirst().method();
-        List<Call> first =
-                calls.calls().stream().filter(call -> call.method().equals(method)).toList();
-        List<Call> others =
-                calls.calls().stream().filter(call -> !call.method().equals(method)).toList();
+        List<Call> first = calls.calls().stream()
+                .filter(call -> call.method().equals(method))
+                .toList();
+        List<Call> others = calls.calls().stream()
+                .filter(call -> !call.method().equals(method))
+                .toList();
         int count = calls.calls().size();
         int rest = Math.min(others.size(), count / 20 + 1);
         var mostly = new ArrayList<Call>();
@@ -43,10 +43,12 @@ final class CallOrders {
     private static Calls grouped(Calls calls) {
         Map<String, List<Call>> byMethod = new LinkedHashMap<>();
         for (Call call : calls.calls()) {
-            byMethod.computeIfAbsent(call.method(), missing -> new ArrayList<>()).add(call);
+            byMethod.computeIfAbsent(call.method(), missing -> new ArrayList<>())
+                    .add(call);
         }
         return new Calls(
-                calls.constructor(), byMethod.values().stream().flatMap(List::stream).toList());
+                calls.constructor(),
+                byMethod.values().stream().flatMap(List::stream).toList());
     }
 
     /// The same calls, but the numbers that a method gets at the same place follow a pattern.
@@ -57,9 +59,7 @@ final class CallOrders {
             Call call = calls.calls().get(i);
             for (int argument = 0; argument < call.arguments().size(); argument++) {
                 if (call.arguments().get(argument) instanceof Integer) {
-                    places.computeIfAbsent(
-                                    new Place(call.method(), argument),
-                                    missing -> new ArrayList<>())
+                    places.computeIfAbsent(new Place(call.method(), argument), missing -> new ArrayList<>())
                             .add(i);
                 }
             }
@@ -69,10 +69,9 @@ final class CallOrders {
         }
         var changed = new ArrayList<>(calls.calls());
         places.forEach((place, indices) -> {
-            long[] values =
-                    indices.stream()
-                            .mapToLong(i -> changed.get(i).intAt(place.argument()))
-                            .toArray();
+            long[] values = indices.stream()
+                    .mapToLong(i -> changed.get(i).intAt(place.argument()))
+                    .toArray();
             long[] other = variant.change().apply(values);
             for (int k = 0; k < other.length; k++) {
                 Call call = changed.get(indices.get(k));

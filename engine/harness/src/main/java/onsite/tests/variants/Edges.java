@@ -13,26 +13,19 @@ final class Edges {
 
     static List<Variant<int[][]>> all() {
         return List.of(
-                new Variant<>(
-                        "one long chain, the far end first",
-                        edges -> backwards(joined(edges, i -> i - 1))),
-                new Variant<>(
-                        "one long chain in any order", edges -> renamed(joined(edges, i -> i - 1))),
+                new Variant<>("one long chain, the far end first", edges -> backwards(joined(edges, i -> i - 1))),
+                new Variant<>("one long chain in any order", edges -> renamed(joined(edges, i -> i - 1))),
                 new Variant<>("a star around the last node", Edges::lateStar),
-                new Variant<>(
-                        "a chain that ends in a star",
-                        edges -> {
-                            int half = nodes(edges) / 2;
-                            return renamed(joined(edges, i -> Math.min(i - 1, half)));
-                        }),
+                new Variant<>("a chain that ends in a star", edges -> {
+                    int half = nodes(edges) / 2;
+                    return renamed(joined(edges, i -> Math.min(i - 1, half)));
+                }),
                 new Variant<>("a chain with shortcuts", Edges::shortcuts),
                 new Variant<>(
                         "a chain with a leaf on each node",
                         edges -> renamed(joined(edges, i -> i % 2 == 1 ? i - 1 : i - 2))),
                 new Variant<>("a broad tree", edges -> renamed(joined(edges, i -> (i - 1) / 2))),
-                new Variant<>(
-                        "one long chain against its direction",
-                        edges -> turned(joined(edges, i -> i - 1))));
+                new Variant<>("one long chain against its direction", edges -> turned(joined(edges, i -> i - 1))));
     }
 
     private static int least(int[][] edges) {

@@ -20,14 +20,10 @@ final class Grids {
                 shape("values fall toward the middle", (r, c, h, w) -> 1 - border(r, c, h, w)),
                 shape("all cells are equal", (r, c, h, w) -> 1),
                 shape("a checkerboard", (r, c, h, w) -> (r + c) % 2),
-                shape(
-                        "values rise from row to row",
-                        (r, c, h, w) -> ((double) r * w + c) / ((double) h * w - 1)),
+                shape("values rise from row to row", (r, c, h, w) -> ((double) r * w + c) / ((double) h * w - 1)),
                 shape(
                         "values rise along a winding path",
-                        (r, c, h, w) ->
-                                ((double) r * w + (r % 2 == 0 ? c : w - 1 - c))
-                                        / ((double) h * w - 1)),
+                        (r, c, h, w) -> ((double) r * w + (r % 2 == 0 ? c : w - 1 - c)) / ((double) h * w - 1)),
                 shape("all cells are alike", (r, c, h, w) -> 0));
     }
 
@@ -36,8 +32,7 @@ final class Grids {
     }
 
     private static double border(int row, int column, int rows, int columns) {
-        int distance =
-                Math.min(Math.min(row, rows - 1 - row), Math.min(column, columns - 1 - column));
+        int distance = Math.min(Math.min(row, rows - 1 - row), Math.min(column, columns - 1 - column));
         return 2.0 * distance / Math.max(2, Math.min(rows, columns));
     }
 
@@ -51,8 +46,11 @@ final class Grids {
         if (rows < 2 || columns < 2) {
             throw new Variant.Misfit("a single row has no shape");
         }
-        long[] values =
-                Arrays.stream(grid).flatMapToLong(Arrays::stream).distinct().sorted().toArray();
+        long[] values = Arrays.stream(grid)
+                .flatMapToLong(Arrays::stream)
+                .distinct()
+                .sorted()
+                .toArray();
         long[][] shaped = new long[rows][columns];
         for (int row = 0; row < rows; row++) {
             for (int column = 0; column < columns; column++) {

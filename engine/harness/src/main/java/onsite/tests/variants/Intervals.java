@@ -16,25 +16,18 @@ final class Intervals {
     static List<Variant<int[][]>> all() {
         return List.of(
                 shape("each inside the one before", (i, n) -> new int[] {i, 2 * n - 1 - i}),
-                shape(
-                        "all overlap, the last to start first",
-                        (i, n) -> new int[] {n - 1 - i, 2 * n - 1 - i}),
-                shape(
-                        "none overlap, the last to start first",
-                        (i, n) -> new int[] {2 * (n - 1 - i), 2 * (n - 1 - i) + 1}),
-                shape(
-                        "each overlaps the next",
-                        (i, n) ->
-                                new int[] {i == 0 ? 0 : 2 * i - 1, Math.min(2 * n - 1, 2 * i + 2)}),
+                shape("all overlap, the last to start first", (i, n) -> new int[] {n - 1 - i, 2 * n - 1 - i}),
+                shape("none overlap, the last to start first", (i, n) ->
+                        new int[] {2 * (n - 1 - i), 2 * (n - 1 - i) + 1}),
+                shape("each overlaps the next", (i, n) ->
+                        new int[] {i == 0 ? 0 : 2 * i - 1, Math.min(2 * n - 1, 2 * i + 2)}),
                 shape("none overlap", (i, n) -> new int[] {2 * i, 2 * i + 1}),
                 new Variant<>("in ascending order", rows -> sorted(rows)),
-                new Variant<>(
-                        "in descending order",
-                        rows -> {
-                            int[][] sorted = sorted(rows);
-                            Collections.reverse(Arrays.asList(sorted));
-                            return sorted;
-                        }));
+                new Variant<>("in descending order", rows -> {
+                    int[][] sorted = sorted(rows);
+                    Collections.reverse(Arrays.asList(sorted));
+                    return sorted;
+                }));
     }
 
     private static Variant<int[][]> shape(String name, Row row) {

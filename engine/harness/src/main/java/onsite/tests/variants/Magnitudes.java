@@ -63,19 +63,14 @@ public final class Magnitudes {
         }
         int bits = Long.SIZE - Long.numberOfLeadingZeros(factor);
         return amounts
-                ? multiplied(
-                        input,
-                        some,
-                        factor >> random.between(Math.min(3, bits - 1), bits - 1),
-                        written)
+                ? multiplied(input, some, factor >> random.between(Math.min(3, bits - 1), bits - 1), written)
                 : raised;
     }
 
     /// Adds the same number at some random places, as far up or down as is valid. Neighbors stay
     /// neighbors, so they differ by less than a `float` or a `double` can tell, and some are the
     /// very largest or smallest value that the constraints allow.
-    public static Optional<String> crowded(
-            Input input, Rand random, Function<Input, Optional<String>> written) {
+    public static Optional<String> crowded(Input input, Rand random, Function<Input, Optional<String>> written) {
         Set<String> all = places(input, false);
         Set<String> some = random.chance(0.5) ? all : some(all, random);
         long sign = random.chance(0.7) ? 1 : -1;
@@ -109,12 +104,10 @@ public final class Magnitudes {
     /// What can be multiplied on its own: a parameter, or a column of one.
     private static Set<String> places(Input input, boolean amounts) {
         var places = new LinkedHashSet<String>();
-        changed(
-                input,
-                place -> {
-                    places.add(place);
-                    return UnaryOperator.identity();
-                });
+        changed(input, place -> {
+            places.add(place);
+            return UnaryOperator.identity();
+        });
         for (int i = 0; i < input.arguments().size(); i++) {
             if (!amounts && input.arguments().get(i) instanceof Number) {
                 places.remove(i + "");
@@ -129,15 +122,9 @@ public final class Magnitudes {
     }
 
     private static Optional<String> applied(
-            Input input,
-            Set<String> some,
-            UnaryOperator<Long> change,
-            Function<Input, Optional<String>> written) {
+            Input input, Set<String> some, UnaryOperator<Long> change, Function<Input, Optional<String>> written) {
         try {
-            return written.apply(
-                    changed(
-                            input,
-                            place -> some.contains(place) ? change : UnaryOperator.identity()));
+            return written.apply(changed(input, place -> some.contains(place) ? change : UnaryOperator.identity()));
         } catch (RuntimeException e) {
             return Optional.empty(); // too large for its type
         }
@@ -151,8 +138,7 @@ public final class Magnitudes {
         return new Input(arguments);
     }
 
-    private static Object changed(
-            Object value, String place, Function<String, UnaryOperator<Long>> change) {
+    private static Object changed(Object value, String place, Function<String, UnaryOperator<Long>> change) {
         return switch (value) {
             case Integer number -> Math.toIntExact(change.apply(place).apply((long) number));
             case Long number -> change.apply(place).apply(number);
@@ -168,30 +154,21 @@ public final class Magnitudes {
                 }
                 yield changed;
             }
-            case ListValue(int[] values, int cycle) ->
-                    new ListValue(changed(values, change.apply(place)), cycle);
+            case ListValue(int[] values, int cycle) -> new ListValue(changed(values, change.apply(place)), cycle);
             case TreeValue tree -> {
                 UnaryOperator<Long> by = change.apply(place);
-                yield new TreeValue(
-                        tree.levels().stream()
-                                .<@Nullable Integer>map(node ->
-                                        node == null
-                                                ? null
-                                                : (Integer) Math.toIntExact(by.apply((long) node)))
-                                .toList());
+                yield new TreeValue(tree.levels().stream()
+                        .<@Nullable Integer>map(
+                                node -> node == null ? null : (Integer) Math.toIntExact(by.apply((long) node)))
+                        .toList());
             }
             case Calls calls ->
-                    new Calls(
-                            arguments(calls.constructor(), place, change),
-                            calls.calls().stream()
-                                    .map(call ->
-                                            new Calls.Call(
-                                                    call.method(),
-                                                    arguments(
-                                                            call.arguments(),
-                                                            call.method(),
-                                                            change)))
-                                    .toList());
+                new Calls(
+                        arguments(calls.constructor(), place, change),
+                        calls.calls().stream()
+                                .map(call -> new Calls.Call(
+                                        call.method(), arguments(call.arguments(), call.method(), change)))
+                                .toList());
             case Object other -> other;
         };
     }
@@ -205,8 +182,7 @@ public final class Magnitudes {
         return changed;
     }
 
-    private static int[] row(
-            int[] row, String place, Function<String, UnaryOperator<Long>> change) {
+    private static int[] row(int[] row, String place, Function<String, UnaryOperator<Long>> change) {
         if (row.length > COLUMNS_MAX) {
             return changed(row, change.apply(place));
         }

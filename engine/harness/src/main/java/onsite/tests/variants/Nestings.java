@@ -25,26 +25,21 @@ final class Nestings {
 
     private static Variant<String> nested(String name, String open, String core, String close) {
         char bracket = open.contains("(") ? '(' : '[';
-        return new Variant<>(
-                name,
-                text -> {
-                    long brackets = text.chars().filter(letter -> letter == bracket).count();
-                    int depth = (text.length() - core.length()) / (open + close).length();
-                    if (depth < 1
-                            || brackets * CHARACTERS_PER_BRACKET_MAX < text.length()
-                            || !hasAlike(text, open + close)) {
-                        throw new Variant.Misfit("the text has another grammar");
-                    }
-                    return open.repeat(depth) + core + close.repeat(depth);
-                });
+        return new Variant<>(name, text -> {
+            long brackets = text.chars().filter(letter -> letter == bracket).count();
+            int depth = (text.length() - core.length()) / (open + close).length();
+            if (depth < 1 || brackets * CHARACTERS_PER_BRACKET_MAX < text.length() || !hasAlike(text, open + close)) {
+                throw new Variant.Misfit("the text has another grammar");
+            }
+            return open.repeat(depth) + core + close.repeat(depth);
+        });
     }
 
     /// Whether the text has each of the symbols, and a digit if they have one.
     private static boolean hasAlike(String text, String symbols) {
         return symbols.chars()
-                .allMatch(symbol ->
-                        Character.isDigit(symbol)
-                                ? text.chars().anyMatch(Character::isDigit)
-                                : Character.isLetter(symbol) || text.indexOf(symbol) >= 0);
+                .allMatch(symbol -> Character.isDigit(symbol)
+                        ? text.chars().anyMatch(Character::isDigit)
+                        : Character.isLetter(symbol) || text.indexOf(symbol) >= 0);
     }
 }

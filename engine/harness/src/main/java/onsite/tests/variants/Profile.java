@@ -24,7 +24,7 @@ public final class Profile {
             case int[] values -> ofNumbers(Arrays.stream(values).asLongStream().toArray());
             case long[] values -> ofNumbers(values);
             case ListValue(int[] values, int cycle) ->
-                    ofNumbers(Arrays.stream(values).asLongStream().toArray());
+                ofNumbers(Arrays.stream(values).asLongStream().toArray());
             case String text -> ofNumbers(text.chars().asLongStream().toArray());
             case int[][] rows -> ofRows(rows);
             case TreeValue tree -> ofTree(tree);
@@ -38,9 +38,7 @@ public final class Profile {
     /// whether there are few different ones.
     private static String ofNumbers(long[] values) {
         long different = Arrays.stream(values).distinct().limit(20).count();
-        return IntStream.range(0, PARTS)
-                        .mapToObj(part -> trend(values, part))
-                        .collect(Collectors.joining())
+        return IntStream.range(0, PARTS).mapToObj(part -> trend(values, part)).collect(Collectors.joining())
                 + (different < 20 ? " few" : "");
     }
 
@@ -65,11 +63,9 @@ public final class Profile {
 
     private static String ofRows(int[][] rows) {
         return IntStream.range(0, Math.min(3, rows.length == 0 ? 0 : rows[0].length))
-                .mapToObj(column ->
-                        ofNumbers(
-                                Arrays.stream(rows)
-                                        .mapToLong(row -> column < row.length ? row[column] : 0)
-                                        .toArray()))
+                .mapToObj(column -> ofNumbers(Arrays.stream(rows)
+                        .mapToLong(row -> column < row.length ? row[column] : 0)
+                        .toArray()))
                 .collect(Collectors.joining(" "));
     }
 
@@ -90,12 +86,11 @@ public final class Profile {
     /// What is called along the way, and whether the numbers rise or fall.
     private static String ofCalls(Calls calls) {
         int step = calls.calls().size() / 1_000 + 1;
-        long[] numbers =
-                calls.calls().stream()
-                        .flatMap(call -> call.arguments().stream())
-                        .filter(Integer.class::isInstance)
-                        .mapToLong(number -> (Integer) number)
-                        .toArray();
+        long[] numbers = calls.calls().stream()
+                .flatMap(call -> call.arguments().stream())
+                .filter(Integer.class::isInstance)
+                .mapToLong(number -> (Integer) number)
+                .toArray();
         return IntStream.range(0, calls.calls().size() / step)
                         .mapToObj(i -> calls.calls().get(i * step).method())
                         .collect(Collectors.joining())
@@ -106,24 +101,23 @@ public final class Profile {
     /// How many different values there are.
     public static long richness(Input input) {
         return input.arguments().stream()
-                .mapToLong(argument ->
-                        switch (argument) {
-                            case int[] values -> Arrays.stream(values).distinct().count();
-                            case ListValue(int[] values, int cycle) ->
-                                    Arrays.stream(values).distinct().count();
-                            case String text -> text.chars().distinct().count();
-                            case int[][] rows ->
-                                    Arrays.stream(rows)
-                                            .flatMapToInt(Arrays::stream)
-                                            .distinct()
-                                            .count();
-                            case String[] words ->
-                                    Arrays.stream(words)
-                                            .flatMapToInt(String::chars)
-                                            .distinct()
-                                            .count();
-                            default -> 0;
-                        })
+                .mapToLong(argument -> switch (argument) {
+                    case int[] values -> Arrays.stream(values).distinct().count();
+                    case ListValue(int[] values, int cycle) ->
+                        Arrays.stream(values).distinct().count();
+                    case String text -> text.chars().distinct().count();
+                    case int[][] rows ->
+                        Arrays.stream(rows)
+                                .flatMapToInt(Arrays::stream)
+                                .distinct()
+                                .count();
+                    case String[] words ->
+                        Arrays.stream(words)
+                                .flatMapToInt(String::chars)
+                                .distinct()
+                                .count();
+                    default -> 0;
+                })
                 .sum();
     }
 }

@@ -91,9 +91,12 @@ final class Sequences {
     /// In any order. Sums overflow, and elements that are equal to the pivot are on one side.
     private static long[] largestValues(long[] values) {
         long largest = Arrays.stream(values).max().orElseThrow();
-        long second = Arrays.stream(values).filter(value -> value < largest).max().orElse(largest);
+        long second =
+                Arrays.stream(values).filter(value -> value < largest).max().orElse(largest);
         var random = Rand.seeded(values.length);
-        return Arrays.stream(values).map(value -> random.chance(0.5) ? largest : second).toArray();
+        return Arrays.stream(values)
+                .map(value -> random.chance(0.5) ? largest : second)
+                .toArray();
     }
 
     private static long[] lateMaximum(long[] values) {

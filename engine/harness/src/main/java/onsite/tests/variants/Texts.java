@@ -37,15 +37,11 @@ final class Texts {
         }
         int second = -1;
         for (int letter = 0; letter < counts.length; letter++) {
-            if (letter != first
-                    && counts[letter] > 0
-                    && (second < 0 || counts[letter] > counts[second])) {
+            if (letter != first && counts[letter] > 0 && (second < 0 || counts[letter] > counts[second])) {
                 second = letter;
             }
         }
-        return new String[] {
-            String.valueOf((char) first), String.valueOf((char) (second < 0 ? first : second))
-        };
+        return new String[] {String.valueOf((char) first), String.valueOf((char) (second < 0 ? first : second))};
     }
 
     private static String lateMismatch(String text) {
@@ -72,9 +68,7 @@ final class Texts {
 
     private static String alternating(String text) {
         String[] letters = letters(text);
-        return (letters[0] + letters[1])
-                .repeat((text.length() + 1) / 2)
-                .substring(0, text.length());
+        return (letters[0] + letters[1]).repeat((text.length() + 1) / 2).substring(0, text.length());
     }
 
     private static String nearlyPeriodic(String text) {

@@ -26,9 +26,9 @@ public final class Variants {
     public static List<Variant<Input>> of(Signature signature) {
         return switch (signature) {
             case Signature.ClassOf type ->
-                    CallOrders.all().stream()
-                            .map(variant -> at(0, variant, Calls.class::cast, Function.identity()))
-                            .toList();
+                CallOrders.all().stream()
+                        .map(variant -> at(0, variant, Calls.class::cast, Function.identity()))
+                        .toList();
             case Signature.Function function -> ofArguments(function.method().parameters());
         };
     }
@@ -46,8 +46,7 @@ public final class Variants {
             List<Parameter> parameters = function.method().parameters();
             for (int i = 0; i < parameters.size(); i++) {
                 if (parameters.get(i).type() == Type.Scalar.STRING) {
-                    variants.addAll(
-                            all(i, Nestings.all(), String.class::cast, Function.identity()));
+                    variants.addAll(all(i, Nestings.all(), String.class::cast, Function.identity()));
                 }
             }
         }
@@ -71,12 +70,9 @@ public final class Variants {
                         if (parameters.get(i).type().equals(parameters.get(j).type())
                                 && k < ofEach.get(j).size()) {
                             Variant<Input> other = ofEach.get(j).get(k);
-                            variants.add(
-                                    new Variant<>(
-                                            alone.name() + " in both",
-                                            input ->
-                                                    other.change()
-                                                            .apply(alone.change().apply(input))));
+                            variants.add(new Variant<>(
+                                    alone.name() + " in both",
+                                    input -> other.change().apply(alone.change().apply(input))));
                         }
                     }
                     variants.add(alone);
@@ -92,16 +88,16 @@ public final class Variants {
             case "int[]" -> all(i, Sequences.all(), Variants::numbers, Variants::ints);
             case "long[]" -> all(i, Sequences.all(), long[].class::cast, Function.identity());
             case "ListNode" ->
-                    all(
-                            i,
-                            Sequences.all(),
-                            value -> numbers(((ListValue) value).values()),
-                            values -> new ListValue(ints(values), -1));
+                all(
+                        i,
+                        Sequences.all(),
+                        value -> numbers(((ListValue) value).values()),
+                        values -> new ListValue(ints(values), -1));
             case "string" -> all(i, Texts.all(), String.class::cast, Function.identity());
             case "string[]" ->
-                    GRIDS.contains(name)
-                            ? all(i, Grids.all(), Variants::cells, Variants::rows)
-                            : all(i, Words.all(), String[].class::cast, Function.identity());
+                GRIDS.contains(name)
+                        ? all(i, Grids.all(), Variants::cells, Variants::rows)
+                        : all(i, Words.all(), String[].class::cast, Function.identity());
             case "TreeNode" -> all(i, Trees.all(), TreeValue.class::cast, Function.identity());
             case "int[][]" -> ofRows(i, name);
             default -> List.of();
@@ -118,10 +114,7 @@ public final class Variants {
         return all(
                 i,
                 Grids.all(),
-                value ->
-                        Arrays.stream((int[][]) value)
-                                .map(Variants::numbers)
-                                .toArray(long[][]::new),
+                value -> Arrays.stream((int[][]) value).map(Variants::numbers).toArray(long[][]::new),
                 rows -> Arrays.stream(rows).map(Variants::ints).toArray(int[][]::new));
     }
 
@@ -131,16 +124,13 @@ public final class Variants {
     }
 
     /// A variant of an input that changes one argument.
-    private static <T> Variant<Input> at(
-            int i, Variant<T> variant, Function<Object, T> read, Function<T, ?> write) {
-        return new Variant<>(
-                variant.name(),
-                input -> {
-                    var arguments = new ArrayList<>(input.arguments());
-                    T changed = variant.change().apply(read.apply(arguments.get(i)));
-                    arguments.set(i, write.apply(changed));
-                    return new Input(arguments);
-                });
+    private static <T> Variant<Input> at(int i, Variant<T> variant, Function<Object, T> read, Function<T, ?> write) {
+        return new Variant<>(variant.name(), input -> {
+            var arguments = new ArrayList<>(input.arguments());
+            T changed = variant.change().apply(read.apply(arguments.get(i)));
+            arguments.set(i, write.apply(changed));
+            return new Input(arguments);
+        });
     }
 
     private static long[] numbers(Object ints) {

@@ -28,16 +28,14 @@ class VariantsTest {
     private static Map<String, Object> of(String signature, Input input) {
         var function = new Signature.Function(Method.parse(signature), new Answer.Returned());
         return Variants.of(function).stream()
-                .collect(
-                        Collectors.toMap(
-                                Variant::name,
-                                variant -> variant.change().apply(input).arguments().getFirst()));
+                .collect(Collectors.toMap(
+                        Variant::name,
+                        variant -> variant.change().apply(input).arguments().getFirst()));
     }
 
     @Test
     void numbersTakeOtherOrders() {
-        Map<String, Object> variants =
-                of("f(nums: int[]) -> int", input((Object) ints(3, 1, 4, 2, 5, 6)));
+        Map<String, Object> variants = of("f(nums: int[]) -> int", input((Object) ints(3, 1, 4, 2, 5, 6)));
 
         assertThat(variants)
                 .containsEntry("values fall", ints(6, 5, 4, 3, 2, 1))
@@ -46,8 +44,7 @@ class VariantsTest {
     }
 
     private static List<Object> nested(String text) {
-        var function =
-                new Signature.Function(Method.parse("f(s: string) -> int"), new Answer.Returned());
+        var function = new Signature.Function(Method.parse("f(s: string) -> int"), new Answer.Returned());
         return Variants.nested(function).stream()
                 .flatMap(variant -> {
                     try {
@@ -74,13 +71,14 @@ class VariantsTest {
 
     @Test
     void searchTreesStaySearchTrees() {
-        Map<String, Object> variants =
-                of("f(root: TreeNode) -> int", input(tree(4, 2, 6, 1, 3, 5, 7)));
+        Map<String, Object> variants = of("f(root: TreeNode) -> int", input(tree(4, 2, 6, 1, 3, 5, 7)));
 
         assertThat(variants)
                 .containsEntry("a chain to the left", Shapes.leftChain(7, depth -> 7 - depth))
                 .containsEntry("a full tree", tree(4, 2, 6, 1, 3, 5, 7));
-        assertThat(variants.values()).extracting(each -> ((TreeValue) each).size()).containsOnly(7);
+        assertThat(variants.values())
+                .extracting(each -> ((TreeValue) each).size())
+                .containsOnly(7);
     }
 
     @Test
@@ -95,14 +93,13 @@ class VariantsTest {
     @Test
     void numbersGrowTogetherUpToTheirLimits() {
         Input coins = input(ints(2, 3), 12);
-        Function<Input, Optional<String>> written =
-                input -> {
-                    int[] values = (int[]) input.arguments().get(0);
-                    int amount = (int) input.arguments().get(1);
-                    return values[1] <= 1_000_000 && amount <= 1_200
-                            ? Optional.of(values[0] + " " + values[1] + " " + amount)
-                            : Optional.empty();
-                };
+        Function<Input, Optional<String>> written = input -> {
+            int[] values = (int[]) input.arguments().get(0);
+            int amount = (int) input.arguments().get(1);
+            return values[1] <= 1_000_000 && amount <= 1_200
+                    ? Optional.of(values[0] + " " + values[1] + " " + amount)
+                    : Optional.empty();
+        };
         var random = Rand.seeded(1);
         var raised = new HashSet<Optional<String>>();
         var together = new HashSet<Optional<String>>();
@@ -111,8 +108,7 @@ class VariantsTest {
             together.add(Magnitudes.raised(coins, true, random, written));
         }
 
-        assertThat(raised)
-                .containsExactlyInAnyOrder(Optional.empty(), Optional.of("655360 983040 12"));
+        assertThat(raised).containsExactlyInAnyOrder(Optional.empty(), Optional.of("655360 983040 12"));
         assertThat(together).contains(Optional.of("24 36 144"), Optional.of("2 3 144"));
     }
 
@@ -120,8 +116,7 @@ class VariantsTest {
     void arbitraryInputsStayInTheRangeOfTheExamples() {
         var examples = List.of(input(ints(5, 9), "ab"), input(ints(7), "c"));
         var arbitrary =
-                new Arbitrary(
-                        examples, input -> ((String) input.arguments().get(1)).matches("[abc#]+"));
+                new Arbitrary(examples, input -> ((String) input.arguments().get(1)).matches("[abc#]+"));
         var random = Rand.seeded(1);
 
         assertThat(hundred(() -> arbitrary.make(examples.getFirst(), random)))
@@ -132,7 +127,8 @@ class VariantsTest {
                     }
                     assertThat((String) input.arguments().get(1)).matches("[abc#]+");
                 })
-                .anySatisfy(input -> assertThat((String) input.arguments().get(1)).contains("#"));
+                .anySatisfy(
+                        input -> assertThat((String) input.arguments().get(1)).contains("#"));
     }
 
     private static List<Input> hundred(Supplier<Input> source) {

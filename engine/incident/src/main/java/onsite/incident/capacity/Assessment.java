@@ -28,12 +28,11 @@ public record Assessment(String headline, List<String> sentences, Optional<Stand
                     List.of("This attempt doesn't count."),
                     Optional.empty());
         }
-        Assessment assessment =
-                switch (study) {
-                    case HOW_MANY_CUSTOMERS -> highestLoad(answer.get(1), runs.get(0), runs.get(1));
-                    case THIRD_SERVER -> predictions(answer, runs);
-                    case SMALLEST_POOL -> pool(runs);
-                };
+        Assessment assessment = switch (study) {
+            case HOW_MANY_CUSTOMERS -> highestLoad(answer.get(1), runs.get(0), runs.get(1));
+            case THIRD_SERVER -> predictions(answer, runs);
+            case SMALLEST_POOL -> pool(runs);
+        };
         // A busy computer makes a run fail, so it can make a wrong answer look right, too.
         boolean unsure = runs.stream().anyMatch(run -> run.isDisturbed(study));
         return unsure
@@ -48,10 +47,7 @@ public record Assessment(String headline, List<String> sentences, Optional<Stand
     private static String result(Measurement run) {
         return run.missed() == 0
                 ? "every checkout took at most a second"
-                : run.missed()
-                        + " of "
-                        + (run.answered() + run.failed())
-                        + " checkouts failed or took over a second";
+                : run.missed() + " of " + (run.answered() + run.failed()) + " checkouts failed or took over a second";
     }
 
     /// Until a Saturday has this load.
@@ -61,21 +57,14 @@ public record Assessment(String headline, List<String> sentences, Optional<Stand
 
     private static Assessment highestLoad(int months, Measurement at, Measurement above) {
         List<String> sentences = new ArrayList<>();
-        sentences.add(
-                "At %d a second, %s. At %d, %s."
-                        .formatted(
-                                at.setup().load(),
-                                result(at),
-                                above.setup().load(),
-                                result(above)));
+        sentences.add("At %d a second, %s. At %d, %s."
+                .formatted(at.setup().load(), result(at), above.setup().load(), result(above)));
         String why =
                 "Payments has 4 threads, and each waits 200 ms for the bank, so it can't complete more than 4 ÷ 0.2 s = 20 checkouts a second. Above that, the queue only grows.";
         if (!at.meetsObjective() || above.meetsObjective()) {
             sentences.add(why);
             return new Assessment(
-                    at.meetsObjective()
-                            ? "The shop can take more than you think"
-                            : "The shop can't take that many",
+                    at.meetsObjective() ? "The shop can take more than you think" : "The shop can't take that many",
                     sentences,
                     Optional.of(Standing.Level.AGAIN));
         }
@@ -87,9 +76,7 @@ public record Assessment(String headline, List<String> sentences, Optional<Stand
                         .formatted(Study.SATURDAY, Study.SATURDAY, earliest, latest, months));
         sentences.add(why);
         return new Assessment(
-                right
-                        ? "You found the limit, and when you'll hit it"
-                        : "You found the limit, but not the month",
+                right ? "You found the limit, and when you'll hit it" : "You found the limit, but not the month",
                 sentences,
                 Optional.of(right ? Standing.Level.GOOD : Standing.Level.HARD));
     }
@@ -100,13 +87,12 @@ public record Assessment(String headline, List<String> sentences, Optional<Stand
         for (int i = 0; i < runs.size(); i++) {
             double measured = runs.get(i).throughput();
             close += Math.abs(answer.get(i) - measured) <= TOLERANCE * measured ? 1 : 0;
-            sentences.add(
-                    String.format(
-                            Locale.ROOT,
-                            "With %s, you predicted %d a second, and the shop completed %.1f.",
-                            Phrases.count(i + 1, "server", "servers"),
-                            answer.get(i),
-                            measured));
+            sentences.add(String.format(
+                    Locale.ROOT,
+                    "With %s, you predicted %d a second, and the shop completed %.1f.",
+                    Phrases.count(i + 1, "server", "servers"),
+                    answer.get(i),
+                    measured));
         }
         sentences.add(
                 "One orders server can't exceed 3 ÷ 0.2 s = 15 a second. With two, payments is full first, at 4 ÷ 0.2 s = 20. A third one only adds threads that wait for payments.");
@@ -115,10 +101,7 @@ public record Assessment(String headline, List<String> sentences, Optional<Stand
                         ? "All three predictions were close"
                         : close == 0
                                 ? "None of your predictions was close"
-                                : close
-                                        + " of your 3 predictions "
-                                        + (close == 1 ? "was" : "were")
-                                        + " close",
+                                : close + " of your 3 predictions " + (close == 1 ? "was" : "were") + " close",
                 sentences,
                 Optional.of(
                         close == runs.size()
@@ -129,28 +112,23 @@ public record Assessment(String headline, List<String> sentences, Optional<Stand
     private static Assessment pool(List<Measurement> runs) {
         List<String> sentences = new ArrayList<>();
         for (Measurement run : runs) {
-            sentences.add(
-                    String.format(
-                            Locale.ROOT,
-                            "With one server and %s, %s. On average, %.1f threads were waiting for a connection.",
-                            Phrases.count(run.setup().connections(), "connection", "connections"),
-                            result(run),
-                            run.gauges().waiting() / 10.0));
+            sentences.add(String.format(
+                    Locale.ROOT,
+                    "With one server and %s, %s. On average, %.1f threads were waiting for a connection.",
+                    Phrases.count(run.setup().connections(), "connection", "connections"),
+                    result(run),
+                    run.gauges().waiting() / 10.0));
         }
         sentences.add(
                 "A checkout holds its connection while it waits for the bank. By Little's law, %d a second × 0.2 s keep at least 3.2 connections busy, and the surviving server needs all of them. In production, leave some headroom, or give the connection back before the call."
                         .formatted(Study.POOL_LOAD));
         if (!runs.getFirst().meetsObjective()) {
             return new Assessment(
-                    "Your pool is too small when a server dies",
-                    sentences,
-                    Optional.of(Standing.Level.AGAIN));
+                    "Your pool is too small when a server dies", sentences, Optional.of(Standing.Level.AGAIN));
         }
         boolean smallest = runs.size() == 1 || !runs.getLast().meetsObjective();
         return new Assessment(
-                smallest
-                        ? "That's the smallest pool that holds"
-                        : "Your pool holds, but so does a smaller one",
+                smallest ? "That's the smallest pool that holds" : "Your pool holds, but so does a smaller one",
                 sentences,
                 Optional.of(smallest ? Standing.Level.GOOD : Standing.Level.HARD));
     }

@@ -26,14 +26,7 @@ import onsite.incident.shift.Entry;
 /// @param gauges averages over the run
 /// @param charged checkouts that payments completed, even if the customer had given up by then
 public record Measurement(
-        Study.Setup setup,
-        int answered,
-        int failed,
-        int missed,
-        int median,
-        int p99,
-        Gauges gauges,
-        int charged) {
+        Study.Setup setup, int answered, int failed, int missed, int median, int p99, Gauges gauges, int charged) {
 
     public static final int SECONDS = 20;
 
@@ -77,18 +70,18 @@ public record Measurement(
         shop.awaitSecond(to);
         shop.turn(Dial.BUY, 1);
         Tally buy = Second.sum(shop.seconds(), Journey.BUY, from, to);
-        var gauges =
-                new Gauges(
-                        tenths(shop, "payments", "http.server.active_requests", from),
-                        tenths(shop, "orders", "db.client.connection.used", from),
-                        tenths(shop, "orders", "db.client.connection.pending_requests", from));
-        int late = (int) buy.millis().stream().filter(millis -> millis > OBJECTIVE_MILLIS).count();
-        int charged =
-                shop.sights().routes().stream()
-                        .filter(route -> route.service().equals(Service.PAYMENTS.word()))
-                        .flatMap(route -> route.requests().stream().skip(from).limit(SECONDS))
-                        .mapToInt(Integer::intValue)
-                        .sum();
+        var gauges = new Gauges(
+                tenths(shop, "payments", "http.server.active_requests", from),
+                tenths(shop, "orders", "db.client.connection.used", from),
+                tenths(shop, "orders", "db.client.connection.pending_requests", from));
+        int late = (int) buy.millis().stream()
+                .filter(millis -> millis > OBJECTIVE_MILLIS)
+                .count();
+        int charged = shop.sights().routes().stream()
+                .filter(route -> route.service().equals(Service.PAYMENTS.word()))
+                .flatMap(route -> route.requests().stream().skip(from).limit(SECONDS))
+                .mapToInt(Integer::intValue)
+                .sum();
         return new Measurement(
                 setup,
                 buy.millis().size(),
@@ -102,18 +95,17 @@ public record Measurement(
 
     private static void prepare(LiveShop shop, Study.Setup setup) throws InterruptedException {
         shop.turn(Dial.BANK, Study.BANK_MILLIS);
-        List<Server> orders =
-                shop.sights().servers().stream()
-                        .filter(server -> server.service() == Service.ORDERS)
-                        .toList();
-        if (!Objects.equals(
-                orders.getFirst().settings().get(Setting.CONNECTIONS), setup.connections())) {
+        List<Server> orders = shop.sights().servers().stream()
+                .filter(server -> server.service() == Service.ORDERS)
+                .toList();
+        if (!Objects.equals(orders.getFirst().settings().get(Setting.CONNECTIONS), setup.connections())) {
             shop.act(new Action(Verb.SET, "connections of orders", setup.connections()));
         }
         for (int i = 0; i < orders.size(); i++) {
             boolean wanted = i < setup.servers();
             if (wanted != (orders.get(i).state() == Server.State.SERVING)) {
-                shop.act(new Action(wanted ? Verb.PUT_BACK : Verb.TAKE_OUT, orders.get(i).name()));
+                shop.act(new Action(
+                        wanted ? Verb.PUT_BACK : Verb.TAKE_OUT, orders.get(i).name()));
             }
         }
         int latest = shop.now() + DRAINING_SECONDS_MAX;
@@ -132,75 +124,62 @@ public record Measurement(
     }
 
     private static int tenths(LiveShop shop, String service, String name, int from) {
-        double sum =
-                shop.sights().gauges().stream()
-                        .filter(gauge ->
-                                gauge.server().startsWith(service) && gauge.name().equals(name))
-                        .mapToDouble(gauge ->
-                                gauge.values().stream()
-                                        .skip(from)
-                                        .limit(SECONDS)
-                                        .filter(value -> !value.isNaN())
-                                        .mapToDouble(Double::doubleValue)
-                                        .average()
-                                        .orElse(0))
-                        .sum();
+        double sum = shop.sights().gauges().stream()
+                .filter(gauge ->
+                        gauge.server().startsWith(service) && gauge.name().equals(name))
+                .mapToDouble(gauge -> gauge.values().stream()
+                        .skip(from)
+                        .limit(SECONDS)
+                        .filter(value -> !value.isNaN())
+                        .mapToDouble(Double::doubleValue)
+                        .average()
+                        .orElse(0))
+                .sum();
         return (int) Math.round(10 * sum);
     }
 
     /// Of a `RUN` entry.
     public Map<String, String> fields() {
-        Map<String, Integer> numbers =
-                new HashMap<>(
-                        Map.of(
-                                "load",
-                                setup.load(),
-                                "servers",
-                                setup.servers(),
-                                "pool",
-                                setup.connections(),
-                                "answered",
-                                answered,
-                                "failed",
-                                failed,
-                                "missed",
-                                missed,
-                                "median",
-                                median,
-                                "p99",
-                                p99));
-        numbers.putAll(
-                Map.of(
-                        "paying",
-                        gauges.paying(),
-                        "connections",
-                        gauges.connections(),
-                        "waiting",
-                        gauges.waiting(),
-                        "charged",
-                        charged));
+        Map<String, Integer> numbers = new HashMap<>(Map.of(
+                "load",
+                setup.load(),
+                "servers",
+                setup.servers(),
+                "pool",
+                setup.connections(),
+                "answered",
+                answered,
+                "failed",
+                failed,
+                "missed",
+                missed,
+                "median",
+                median,
+                "p99",
+                p99));
+        numbers.putAll(Map.of(
+                "paying",
+                gauges.paying(),
+                "connections",
+                gauges.connections(),
+                "waiting",
+                gauges.waiting(),
+                "charged",
+                charged));
         return numbers.entrySet().stream()
-                .collect(
-                        Collectors.toMap(
-                                Map.Entry::getKey, each -> String.valueOf(each.getValue())));
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> String.valueOf(each.getValue())));
     }
 
     public static Measurement of(Entry run) {
         ToIntFunction<String> number = field -> run.number(field).orElse(0);
         return new Measurement(
-                new Study.Setup(
-                        number.applyAsInt("load"),
-                        number.applyAsInt("servers"),
-                        number.applyAsInt("pool")),
+                new Study.Setup(number.applyAsInt("load"), number.applyAsInt("servers"), number.applyAsInt("pool")),
                 number.applyAsInt("answered"),
                 number.applyAsInt("failed"),
                 number.applyAsInt("missed"),
                 number.applyAsInt("median"),
                 number.applyAsInt("p99"),
-                new Gauges(
-                        number.applyAsInt("paying"),
-                        number.applyAsInt("connections"),
-                        number.applyAsInt("waiting")),
+                new Gauges(number.applyAsInt("paying"), number.applyAsInt("connections"), number.applyAsInt("waiting")),
                 number.applyAsInt("charged"));
     }
 }

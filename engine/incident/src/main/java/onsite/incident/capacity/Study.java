@@ -75,29 +75,26 @@ public enum Study implements Identified {
         return switch (this) {
             case HOW_MANY_CUSTOMERS -> Optional.of(new Field("value", "Checkouts a second", 1, 40));
             case THIRD_SERVER -> Optional.empty();
-            case SMALLEST_POOL ->
-                    Optional.of(new Field("value", "Connections in each pool", 1, 16));
+            case SMALLEST_POOL -> Optional.of(new Field("value", "Connections in each pool", 1, 16));
         };
     }
 
     /// For a value of the knob.
     public Setup trial(int value) {
-        return this == SMALLEST_POOL
-                ? new Setup(POOL_LOAD, 2, value)
-                : new Setup(value, 2, USUAL_CONNECTIONS);
+        return this == SMALLEST_POOL ? new Setup(POOL_LOAD, 2, value) : new Setup(value, 2, USUAL_CONNECTIONS);
     }
 
     public List<Field> answers() {
         return switch (this) {
             case HOW_MANY_CUSTOMERS ->
-                    List.of(
-                            new Field("load", "Highest load, checkouts a second", 1, 40),
-                            new Field("months", "Months until it breaks", 0, 120));
+                List.of(
+                        new Field("load", "Highest load, checkouts a second", 1, 40),
+                        new Field("months", "Months until it breaks", 0, 120));
             case THIRD_SERVER ->
-                    List.of(
-                            new Field("one", "With one orders server", 1, 999),
-                            new Field("two", "With two", 1, 999),
-                            new Field("three", "With three", 1, 999));
+                List.of(
+                        new Field("one", "With one orders server", 1, 999),
+                        new Field("two", "With two", 1, 999),
+                        new Field("three", "With three", 1, 999));
             case SMALLEST_POOL -> List.of(new Field("pool", "Smallest pool", 1, 16));
         };
     }
@@ -111,15 +108,15 @@ public enum Study implements Identified {
             case HOW_MANY_CUSTOMERS -> List.of(trial(first), trial(Math.ceilDiv(first * 5, 4)));
             // A little more than each can take, so that nobody gives up waiting.
             case THIRD_SERVER ->
-                    List.of(
-                            new Setup(17, 1, USUAL_CONNECTIONS),
-                            new Setup(23, 2, USUAL_CONNECTIONS),
-                            new Setup(23, 3, USUAL_CONNECTIONS));
+                List.of(
+                        new Setup(17, 1, USUAL_CONNECTIONS),
+                        new Setup(23, 2, USUAL_CONNECTIONS),
+                        new Setup(23, 3, USUAL_CONNECTIONS));
             case SMALLEST_POOL ->
-                    IntStream.of(first, first - 1)
-                            .filter(pool -> pool > 0)
-                            .mapToObj(pool -> new Setup(POOL_LOAD, 1, pool))
-                            .toList();
+                IntStream.of(first, first - 1)
+                        .filter(pool -> pool > 0)
+                        .mapToObj(pool -> new Setup(POOL_LOAD, 1, pool))
+                        .toList();
         };
     }
 
@@ -155,13 +152,8 @@ public enum Study implements Identified {
 
     /// As code does that wraps a whole checkout in a transaction.
     private static Change holdingAConnection() {
-        var edit =
-                new Edit(
-                        "var charge = " + CHARGE + ";",
-                        "var charge = database.with(_ -> " + CHARGE + ");");
-        var release =
-                new Change.Release(
-                        Service.ORDERS, 42, "Orders.java", List.of(edit), Optional.empty());
+        var edit = new Edit("var charge = " + CHARGE + ";", "var charge = database.with(_ -> " + CHARGE + ");");
+        var release = new Change.Release(Service.ORDERS, 42, "Orders.java", List.of(edit), Optional.empty());
         return new Change(
                 Optional.of(release),
                 Optional.empty(),
@@ -182,8 +174,7 @@ public enum Study implements Identified {
           orders: {servers: %d, service: constant 4ms, blocking: true, calls: [%s]}
         %s  payments: {servers: %d, service: constant 2ms, blocking: true, calls: [bank]}
           bank: {servers: 1000, service: constant %dms}
-        """
-                .formatted(
+        """.formatted(
                         setup.load(),
                         setup.servers() * ordersThreads(),
                         pooled ? "pool" : "payments",

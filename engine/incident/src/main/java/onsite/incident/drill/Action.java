@@ -16,10 +16,8 @@ import onsite.catalog.text.Wording;
 /// @param value for [Verb#SET]; otherwise 0
 public record Action(Verb verb, String target, int value) {
     private static final int CHARACTERS_MAX = 2_000;
-    private static final Pattern SET =
-            Pattern.compile("(.+?) (?:of|in|on|for) (\\S+) to (\\S+?) ?(?:ms|mb)?");
-    private static final Pattern SWITCH =
-            Pattern.compile("(?:switch|turn) (.+?) (on|off)(?: in \\S+)?");
+    private static final Pattern SET = Pattern.compile("(.+?) (?:of|in|on|for) (\\S+) to (\\S+?) ?(?:ms|mb)?");
+    private static final Pattern SWITCH = Pattern.compile("(?:switch|turn) (.+?) (on|off)(?: in \\S+)?");
     private static final Pattern QUERY = Pattern.compile("(?is)(select|explain)\\b.*");
 
     /// @throws IllegalArgumentException with a sentence for the person who asked for it
@@ -31,22 +29,17 @@ public record Action(Verb verb, String target, int value) {
                 var _ = Service.of(target);
             }
             case SERVER ->
-                    require(
-                            !Service.of(target).word().equals(target),
-                            "Name one server, such as " + target + "-1.");
+                require(!Service.of(target).word().equals(target), "Name one server, such as " + target + "-1.");
             case SETTING -> requireSetting(target, value);
             case CLIENT ->
-                    require(
-                            target.matches("\\d{1,3}(\\.\\d{1,3}){3}"),
-                            "Name the client by its address, such as 198.51.100.7.");
-            case PATH ->
-                    require(
-                            target.matches("/[\\w/-]{0,80}"),
-                            "Name a page by its path, such as /categories/1.");
+                require(
+                        target.matches("\\d{1,3}(\\.\\d{1,3}){3}"),
+                        "Name the client by its address, such as 198.51.100.7.");
+            case PATH -> require(target.matches("/[\\w/-]{0,80}"), "Name a page by its path, such as /categories/1.");
             case SQL ->
-                    require(
-                            !target.isBlank() && target.length() <= CHARACTERS_MAX,
-                            "Write one SQL statement of at most 2,000 characters.");
+                require(
+                        !target.isBlank() && target.length() <= CHARACTERS_MAX,
+                        "Write one SQL statement of at most 2,000 characters.");
         }
     }
 
@@ -76,11 +69,11 @@ public record Action(Verb verb, String target, int value) {
                 "You can set %s only for %s."
                         .formatted(
                                 parts[0],
-                                Wording.either(services.stream().map(Service::word).toList())));
+                                Wording.either(
+                                        services.stream().map(Service::word).toList())));
         require(
                 value >= setting.least() && value <= setting.most(),
-                "Set %s to a number from %d to %d."
-                        .formatted(parts[0], setting.least(), setting.most()));
+                "Set %s to a number from %d to %d.".formatted(parts[0], setting.least(), setting.most()));
     }
 
     /// Reads words such as `roll back orders` or `set timeout of payments to 3000`.
@@ -93,15 +86,11 @@ public record Action(Verb verb, String target, int value) {
         }
         require(typed.length() <= CHARACTERS_MAX, "That's too long for an action.");
         String text = usualWording(typed);
-        Verb verb =
-                Stream.of(Verb.values())
-                        .filter(each -> (text + " ").startsWith(each.words() + " "))
-                        .max(Comparator.comparingInt(each -> each.words().length()))
-                        .orElseThrow(() ->
-                                Words.unknown(
-                                        text,
-                                        "verb",
-                                        Stream.of(Verb.values()).map(Verb::words).toList()));
+        Verb verb = Stream.of(Verb.values())
+                .filter(each -> (text + " ").startsWith(each.words() + " "))
+                .max(Comparator.comparingInt(each -> each.words().length()))
+                .orElseThrow(() -> Words.unknown(
+                        text, "verb", Stream.of(Verb.values()).map(Verb::words).toList()));
         String rest = text.substring(verb.words().length()).strip();
         if (verb != Verb.SET) {
             return new Action(verb, rest.replaceFirst(" in catalog$", "").replace(' ', '-'));
@@ -110,27 +99,21 @@ public record Action(Verb verb, String target, int value) {
         require(
                 set.matches() && set.group(3).matches("\\d{1,9}"),
                 "Name a setting, a service and a whole number, such as “set threads of orders to 32”.");
-        return new Action(
-                verb,
-                set.group(1).replace(' ', '-') + " of " + set.group(2),
-                Integer.parseInt(set.group(3)));
+        return new Action(verb, set.group(1).replace(' ', '-') + " of " + set.group(2), Integer.parseInt(set.group(3)));
     }
 
     private static String usualWording(String typed) {
-        String text =
-                typed.strip()
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("\\s+", " ")
-                        .replaceAll("\\b(catalog|orders|payments|mailer) (\\d)\\b", "$1-$2")
-                        .replaceFirst("^rollback\\b", "roll back")
-                        .replaceFirst("^turn (on|off)\\b", "switch $1")
-                        .replaceFirst("^take (\\S+) out$", "take out $1")
-                        .replaceFirst("^put (\\S+) back$", "put back $1")
-                        .replaceFirst("^add (a )?server( to)?\\b", "add a server to")
-                        .replaceFirst("^stop (?!the\\b|limiting\\b)", "stop the ")
-                        .replaceFirst(
-                                "^install (the )?(new |renewed )?certificate$",
-                                Verb.INSTALL_CERTIFICATE.words());
+        String text = typed.strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("\\s+", " ")
+                .replaceAll("\\b(catalog|orders|payments|mailer) (\\d)\\b", "$1-$2")
+                .replaceFirst("^rollback\\b", "roll back")
+                .replaceFirst("^turn (on|off)\\b", "switch $1")
+                .replaceFirst("^take (\\S+) out$", "take out $1")
+                .replaceFirst("^put (\\S+) back$", "put back $1")
+                .replaceFirst("^add (a )?server( to)?\\b", "add a server to")
+                .replaceFirst("^stop (?!the\\b|limiting\\b)", "stop the ")
+                .replaceFirst("^install (the )?(new |renewed )?certificate$", Verb.INSTALL_CERTIFICATE.words());
         Matcher toggle = SWITCH.matcher(text);
         return toggle.matches() ? "switch " + toggle.group(2) + " " + toggle.group(1) : text;
     }
@@ -160,8 +143,7 @@ public record Action(Verb verb, String target, int value) {
             return Optional.of("The confirmations that were waiting are lost for good.");
         }
         return verb == Verb.SWITCH_OFF && target.equals(Switch.VERIFICATION.word())
-                ? Optional.of(
-                        "Payments now sends card numbers to anybody who claims to be the bank.")
+                ? Optional.of("Payments now sends card numbers to anybody who claims to be the bank.")
                 : Optional.empty();
     }
 

@@ -45,24 +45,14 @@ public record Alert(Journey of, int percent, int seconds) {
 
     private String sentence(Tally window) {
         int share = window.badPercent();
-        String bad =
-                window.slow() == 0
-                        ? "failed"
-                        : window.failed() == 0
-                                ? "took over 2 seconds"
-                                : "failed or took over 2 seconds";
+        String bad = window.slow() == 0
+                ? "failed"
+                : window.failed() == 0 ? "took over 2 seconds" : "failed or took over 2 seconds";
         return switch (of) {
-            case BROWSE, BUY ->
-                    "In the last %d seconds, %d%% of %s %s."
-                            .formatted(seconds, share, of.plural(), bad);
-            case CHECK ->
-                    "The shop is down: %d%% of the monitor's checks %s.".formatted(share, bad);
-            case CONFIRMATION ->
-                    "Support: %d customers have paid, but got no confirmation."
-                            .formatted(window.bad());
-            case STATEMENT ->
-                    "Support: %d customers say that we charged them too much."
-                            .formatted(window.bad());
+            case BROWSE, BUY -> "In the last %d seconds, %d%% of %s %s.".formatted(seconds, share, of.plural(), bad);
+            case CHECK -> "The shop is down: %d%% of the monitor's checks %s.".formatted(share, bad);
+            case CONFIRMATION -> "Support: %d customers have paid, but got no confirmation.".formatted(window.bad());
+            case STATEMENT -> "Support: %d customers say that we charged them too much.".formatted(window.bad());
         };
     }
 }

@@ -8,20 +8,10 @@ import java.util.Optional;
 /// @param ago how long before the shift, such as `3 days`; empty for a release that isn't out yet
 /// @param line in the drill's file
 public record Change(
-        Optional<Release> release,
-        Optional<Action> setting,
-        Optional<String> ago,
-        String by,
-        String what,
-        int line) {
+        Optional<Release> release, Optional<Action> setting, Optional<String> ago, String by, String what, int line) {
     /// @param file of the shop that it edits
     /// @param migration SQL that ran when it went out. A rollback doesn't undo it
-    public record Release(
-            Service service,
-            int number,
-            String file,
-            List<Edit> edits,
-            Optional<String> migration) {
+    public record Release(Service service, int number, String file, List<Edit> edits, Optional<String> migration) {
         public Release {
             edits = List.copyOf(edits);
         }

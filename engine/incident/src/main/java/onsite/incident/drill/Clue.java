@@ -9,20 +9,13 @@ import java.util.Optional;
 /// @param of what the evidence has to be about, such as `orders`; empty for anything
 /// @param query what a proof runs to get evidence of the kinds `sql` and `plan`
 public record Clue(
-        Evidence.Kind kind,
-        String text,
-        String of,
-        int atLeast,
-        int slowerThanMillis,
-        Optional<String> query) {
+        Evidence.Kind kind, String text, String of, int atLeast, int slowerThanMillis, Optional<String> query) {
     /// The fact that shows it.
     public Optional<Evidence.Fact> foundIn(Evidence evidence) {
         return evidence.facts().stream()
                 .filter(_ -> evidence.kind() == kind && contains(evidence.of(), of))
                 .filter(fact ->
-                        contains(fact.text(), text)
-                                && fact.amount() >= atLeast
-                                && fact.millis() >= slowerThanMillis)
+                        contains(fact.text(), text) && fact.amount() >= atLeast && fact.millis() >= slowerThanMillis)
                 .findFirst();
     }
 

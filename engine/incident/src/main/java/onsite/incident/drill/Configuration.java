@@ -24,8 +24,7 @@ public final class Configuration {
                 values.keySet().removeIf(key -> key.startsWith(action.target() + "-"));
                 values.put(action.target(), action.value());
             }
-            case SWITCH_ON, SWITCH_OFF ->
-                    switches.put(action.target(), action.verb() == Verb.SWITCH_ON);
+            case SWITCH_ON, SWITCH_OFF -> switches.put(action.target(), action.verb() == Verb.SWITCH_ON);
             default -> {}
         }
     }

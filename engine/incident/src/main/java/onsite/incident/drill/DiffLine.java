@@ -20,13 +20,8 @@ public record DiffLine(Kind kind, int number, String text) {
     static List<DiffLine> between(String before, String after) {
         List<DiffLine> all = all(before.lines().toList(), after.lines().toList());
         return IntStream.range(0, all.size())
-                .filter(at ->
-                        all
-                                .subList(
-                                        Math.max(0, at - CONTEXT),
-                                        Math.min(all.size(), at + CONTEXT + 1))
-                                .stream()
-                                .anyMatch(each -> each.kind != Kind.SAME))
+                .filter(at -> all.subList(Math.max(0, at - CONTEXT), Math.min(all.size(), at + CONTEXT + 1)).stream()
+                        .anyMatch(each -> each.kind != Kind.SAME))
                 .mapToObj(all::get)
                 .toList();
     }
@@ -36,10 +31,9 @@ public record DiffLine(Kind kind, int number, String text) {
         int[][] common = new int[old.size() + 1][now.size() + 1];
         for (int i = old.size() - 1; i >= 0; i--) {
             for (int j = now.size() - 1; j >= 0; j--) {
-                common[i][j] =
-                        old.get(i).equals(now.get(j))
-                                ? common[i + 1][j + 1] + 1
-                                : Math.max(common[i + 1][j], common[i][j + 1]);
+                common[i][j] = old.get(i).equals(now.get(j))
+                        ? common[i + 1][j + 1] + 1
+                        : Math.max(common[i + 1][j], common[i][j + 1]);
             }
         }
         var lines = new ArrayList<DiffLine>();
@@ -48,8 +42,7 @@ public record DiffLine(Kind kind, int number, String text) {
         while (i < old.size() || j < now.size()) {
             if (i < old.size() && j < now.size() && old.get(i).equals(now.get(j))) {
                 lines.add(new DiffLine(Kind.SAME, ++j, old.get(i++)));
-            } else if (j == now.size()
-                    || (i < old.size() && common[i + 1][j] >= common[i][j + 1])) {
+            } else if (j == now.size() || (i < old.size() && common[i + 1][j] >= common[i][j + 1])) {
                 lines.add(new DiffLine(Kind.REMOVED, j + 1, old.get(i++)));
             } else {
                 lines.add(new DiffLine(Kind.ADDED, j + 1, now.get(j++)));

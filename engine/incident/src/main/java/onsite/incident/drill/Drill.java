@@ -60,7 +60,9 @@ public record Drill(
         return remedies.stream()
                 .filter(each -> each.action().equals(done))
                 .findFirst()
-                .or(() -> remedies.stream().filter(each -> each.covers(done, start)).findFirst());
+                .or(() -> remedies.stream()
+                        .filter(each -> each.covers(done, start))
+                        .findFirst());
     }
 
     /// Whether these actions have removed the cause: one of them `fixes` it or rolls back the
@@ -73,10 +75,9 @@ public record Drill(
         done.forEach(action -> standing.put(action.subject(), action));
         return standing.values().stream()
                         .filter(action -> action.verb() != Verb.ROLL_BACK)
-                        .anyMatch(action ->
-                                remedy(action)
-                                        .filter(each -> each.effect() == Effect.FIXES)
-                                        .isPresent())
+                        .anyMatch(action -> remedy(action)
+                                .filter(each -> each.effect() == Effect.FIXES)
+                                .isPresent())
                 || scenario.changes().stream()
                         .filter(change -> cause.since().contains(change.id()))
                         .flatMap(change -> change.release().stream())
@@ -104,13 +105,11 @@ public record Drill(
                 .forEach(event -> choices.add(new Cause.Choice(event.id(), event.what())));
         scenario.changes().stream()
                 .filter(change -> change.ago().isPresent())
-                .forEach(change ->
-                        choices.add(
-                                new Cause.Choice(
-                                        change.id(),
-                                        change.release().isPresent()
-                                                ? "Release " + change.id() + ": " + change.what()
-                                                : change.what())));
+                .forEach(change -> choices.add(new Cause.Choice(
+                        change.id(),
+                        change.release().isPresent()
+                                ? "Release " + change.id() + ": " + change.what()
+                                : change.what())));
         Stream.of(Cause.Trigger.values()).forEach(trigger -> choices.add(trigger.choice()));
         return choices;
     }

@@ -66,36 +66,29 @@ final class DrillFile {
             Optional<String> misleads,
             Optional<String> but) {}
 
-    private record Tried(
-            Action action,
-            Optional<String> like,
-            Effect effect,
-            Optional<String> damage,
-            String says) {}
+    private record Tried(Action action, Optional<String> like, Effect effect, Optional<String> damage, String says) {}
 
     private final Binder binder;
     private final Lines lines;
     private boolean isWrong;
 
     DrillFile(Mistakes mistakes) {
-        binder =
-                new Binder(
-                                (line, sentence) -> {
-                                    isWrong = true;
-                                    mistakes.at(line, sentence.replaceFirst("\\.$", ""));
-                                })
-                        .lenient("a drill")
-                        .key("window", "for")
-                        .key("action", "do")
-                        .usual("setup", List.of())
-                        .usual("edits", List.of())
-                        .usual("when", List.of())
-                        .usual("decides", false)
-                        .range("minutes", 5, 45)
-                        .form(Action.class, Action::parse)
-                        .form(Percent.class, text -> new Percent(Words.number(text, "%", 100)))
-                        .form(Duration.class, text -> Duration.ofSeconds(seconds(text)))
-                        .form(LocalTime.class, DrillFile::clock);
+        binder = new Binder((line, sentence) -> {
+                    isWrong = true;
+                    mistakes.at(line, sentence.replaceFirst("\\.$", ""));
+                })
+                .lenient("a drill")
+                .key("window", "for")
+                .key("action", "do")
+                .usual("setup", List.of())
+                .usual("edits", List.of())
+                .usual("when", List.of())
+                .usual("decides", false)
+                .range("minutes", 5, 45)
+                .form(Action.class, Action::parse)
+                .form(Percent.class, text -> new Percent(Words.number(text, "%", 100)))
+                .form(Duration.class, text -> Duration.ofSeconds(seconds(text)))
+                .form(LocalTime.class, DrillFile::clock);
         lines = binder.lines();
     }
 
@@ -105,47 +98,42 @@ final class DrillFile {
 
     private static LocalTime clock(String text) {
         if (!text.matches("([01]\\d|2[0-3]):[0-5]\\d")) {
-            throw new IllegalArgumentException(
-                    "write a time such as 14:58, not " + Wording.quoted(text));
+            throw new IllegalArgumentException("write a time such as 14:58, not " + Wording.quoted(text));
         }
         return LocalTime.parse(text);
     }
 
     Optional<Drill> read(Slug slug, String text) {
-        return binder.read(text, Whole.class)
-                .map(whole -> drill(slug, whole))
-                .filter(_ -> !isWrong);
+        return binder.read(text, Whole.class).map(whole -> drill(slug, whole)).filter(_ -> !isWrong);
     }
 
     private Drill drill(Slug slug, Whole whole) {
         Rule rule = whole.alert();
-        var scenario =
-                new Scenario(
-                        whole.clock(),
-                        new Alert(rule.of(), rule.bad().value(), (int) rule.window().toSeconds()),
-                        whole.setup(),
-                        whole.world().stream()
-                                .flatMap(each -> FreeForms.event(each).stream())
-                                .sorted(Comparator.comparingInt(Event::at))
-                                .toList(),
-                        changes(whole.changes()));
-        var drill =
-                new Drill(
-                        slug,
-                        whole.name(),
-                        whole.difficulty(),
-                        whole.minutes(),
-                        whole.topics(),
-                        whole.question(),
-                        whole.handover(),
-                        scenario,
-                        (int) whole.period().orElse(Duration.ZERO).toSeconds(),
-                        whole.signals().stream().map(this::signal).toList(),
-                        whole.actions().stream().map(this::remedy).toList(),
-                        whole.cause(),
-                        whole.followUps(),
-                        whole.postmortem(),
-                        lines.of(rule).line());
+        var scenario = new Scenario(
+                whole.clock(),
+                new Alert(rule.of(), rule.bad().value(), (int) rule.window().toSeconds()),
+                whole.setup(),
+                whole.world().stream()
+                        .flatMap(each -> FreeForms.event(each).stream())
+                        .sorted(Comparator.comparingInt(Event::at))
+                        .toList(),
+                changes(whole.changes()));
+        var drill = new Drill(
+                slug,
+                whole.name(),
+                whole.difficulty(),
+                whole.minutes(),
+                whole.topics(),
+                whole.question(),
+                whole.handover(),
+                scenario,
+                (int) whole.period().orElse(Duration.ZERO).toSeconds(),
+                whole.signals().stream().map(this::signal).toList(),
+                whole.actions().stream().map(this::remedy).toList(),
+                whole.cause(),
+                whole.followUps(),
+                whole.postmortem(),
+                lines.of(rule).line());
         if (!isWrong) {
             check(drill, whole);
         }
@@ -165,21 +153,16 @@ final class DrillFile {
                 drill.sinceChoices().stream().map(Cause.Choice::id).toList(),
                 "change or trigger");
         if (cause.where().isEmpty() || cause.what().isEmpty() || cause.since().isEmpty()) {
-            lines.of(cause)
-                    .mistake("a cause needs at least one answer each for where, what and since");
+            lines.of(cause).mistake("a cause needs at least one answer each for where, what and since");
         }
         if (!drill.scenario().before().stream().allMatch(action -> SETUP.contains(action.verb()))) {
-            lines.of(whole, "setup")
-                    .mistake(
-                            "before the shift, you can only set, switch, add a server, or run SQL");
+            lines.of(whole, "setup").mistake("before the shift, you can only set, switch, add a server, or run SQL");
         }
         if (drill.signals().stream().noneMatch(Signal::decides)) {
-            lines.of(whole, "signals")
-                    .mistake("no signal points to the cause: add decides: true to one");
+            lines.of(whole, "signals").mistake("no signal points to the cause: add decides: true to one");
         }
         if (drill.remedies().stream().noneMatch(each -> each.effect() == Effect.FIXES)) {
-            lines.of(whole, "actions")
-                    .mistake("nothing removes the cause: add an action with effect: fixes");
+            lines.of(whole, "actions").mistake("nothing removes the cause: add an action with effect: fixes");
         }
     }
 
@@ -194,44 +177,37 @@ final class DrillFile {
 
     private Change change(Changed written, List<Change> earlier) {
         if (written.release().isPresent() == written.setting().isPresent()) {
-            throw new IllegalArgumentException(
-                    "a change is either a release or a setting: write one of the two");
+            throw new IllegalArgumentException("a change is either a release or a setting: write one of the two");
         }
         if (written.ago().isEmpty() && written.release().isEmpty()) {
             throw new IllegalArgumentException("ago is missing: write ago: 3 days");
         }
-        var change =
-                new Change(
-                        written.release().map(name -> release(name, written)),
-                        written.setting(),
-                        written.ago(),
-                        written.by(),
-                        written.what(),
-                        lines.of(written).line());
-        change.release()
-                .ifPresent(release -> {
-                    var releases =
-                            new Releases(
-                                    Stream.concat(Stream.of(change), earlier.stream()).toList());
-                    int next = releases.newest(release.service());
-                    if (release.number() != next) {
-                        throw new IllegalArgumentException(
-                                "releases are numbered without gaps, the newest first: this one is "
-                                        + next);
-                    }
-                    var _ = releases.source(release.service(), next, release.file());
-                });
+        var change = new Change(
+                written.release().map(name -> release(name, written)),
+                written.setting(),
+                written.ago(),
+                written.by(),
+                written.what(),
+                lines.of(written).line());
+        change.release().ifPresent(release -> {
+            var releases = new Releases(
+                    Stream.concat(Stream.of(change), earlier.stream()).toList());
+            int next = releases.newest(release.service());
+            if (release.number() != next) {
+                throw new IllegalArgumentException(
+                        "releases are numbered without gaps, the newest first: this one is " + next);
+            }
+            var _ = releases.source(release.service(), next, release.file());
+        });
         return change;
     }
 
     private static Change.Release release(String name, Changed written) {
         if (!name.matches("[a-z]+ [1-9]\\d{0,3}") || written.edits().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "a release has a name such as orders 42, a file, and edits");
+            throw new IllegalArgumentException("a release has a name such as orders 42, a file, and edits");
         }
         if (written.migration().isPresent() && written.ago().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "only a release that is out can have a migration: add ago");
+            throw new IllegalArgumentException("only a release that is out can have a migration: add ago");
         }
         String file = written.file().orElse("");
         if (!Releases.FILES.contains(file)) {
@@ -239,11 +215,7 @@ final class DrillFile {
         }
         String[] words = name.split(" ", -1);
         return new Change.Release(
-                Service.of(words[0]),
-                Integer.parseInt(words[1]),
-                file,
-                written.edits(),
-                written.migration());
+                Service.of(words[0]), Integer.parseInt(words[1]), file, written.edits(), written.migration());
     }
 
     private Signal signal(Seen seen) {
@@ -257,7 +229,9 @@ final class DrillFile {
         return new Signal(
                 seen.id(),
                 seen.decides(),
-                seen.when().stream().flatMap(each -> FreeForms.clue(each).stream()).toList(),
+                seen.when().stream()
+                        .flatMap(each -> FreeForms.clue(each).stream())
+                        .toList(),
                 seen.asks(),
                 seen.says(),
                 seen.misleads(),

@@ -35,17 +35,11 @@ public record Drills(SortedMap<Slug, Drill> drills, List<Diagnostic> diagnostics
         try {
             Folder root = Folder.open(contentRoot);
             for (String name :
-                    root.has(FOLDER)
-                            ? Folder.open(contentRoot.resolve(FOLDER)).names()
-                            : List.<String>of()) {
+                    root.has(FOLDER) ? Folder.open(contentRoot.resolve(FOLDER)).names() : List.<String>of()) {
                 if (Slug.isSlug(name)) {
-                    read(contentRoot, new Slug(name), diagnostics)
-                            .ifPresent(drill -> drills.put(drill.slug(), drill));
+                    read(contentRoot, new Slug(name), diagnostics).ifPresent(drill -> drills.put(drill.slug(), drill));
                 } else {
-                    diagnostics.add(
-                            Path.of(FOLDER, name),
-                            0,
-                            "a drill is a folder with a name like checkout-fails");
+                    diagnostics.add(Path.of(FOLDER, name), 0, "a drill is a folder with a name like checkout-fails");
                 }
             }
         } catch (UnreadableException e) {

@@ -18,12 +18,11 @@ public record Edit(String replace, String with) {
         if (at < 0 || at != Collections.lastIndexOfSubList(bare, old)) {
             throw new IllegalArgumentException(
                     at < 0
-                            ? file
-                                    + " doesn't contain the lines to replace: copy whole lines from it"
-                            : file
-                                    + " contains the lines to replace more than once: add a neighboring line");
+                            ? file + " doesn't contain the lines to replace: copy whole lines from it"
+                            : file + " contains the lines to replace more than once: add a neighboring line");
         }
-        String indent = " ".repeat(lines.get(at).length() - lines.get(at).stripLeading().length());
+        String indent =
+                " ".repeat(lines.get(at).length() - lines.get(at).stripLeading().length());
         var edited = new ArrayList<>(lines.subList(0, at));
         with.lines().map(line -> line.isEmpty() ? line : indent + line).forEach(edited::add);
         edited.addAll(lines.subList(at + old.size(), lines.size()));

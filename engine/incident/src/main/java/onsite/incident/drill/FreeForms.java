@@ -25,9 +25,7 @@ final class FreeForms {
     }
 
     private <T> Optional<T> parsed(String key, Function<String, T> parse) {
-        return text(key)
-                .flatMap(text ->
-                        Objects.requireNonNull(values.get(key)).built(() -> parse.apply(text)));
+        return text(key).flatMap(text -> Objects.requireNonNull(values.get(key)).built(() -> parse.apply(text)));
     }
 
     private Optional<Integer> number(String key, String unit) {
@@ -43,11 +41,10 @@ final class FreeForms {
     }
 
     static Optional<Event> event(YamlValue value) {
-        var form =
-                new FreeForms(
-                        value,
-                        Stream.of("at", "what", "by", "do", "job", "certificate"),
-                        Stream.of(Dial.values()).map(Dial::word));
+        var form = new FreeForms(
+                value,
+                Stream.of("at", "what", "by", "do", "job", "certificate"),
+                Stream.of(Dial.values()).map(Dial::word));
         var dials = new EnumMap<Dial, Integer>(Dial.class);
         for (Dial dial : Dial.values()) {
             form.parsed(dial.word(), dial::parse).ifPresent(number -> dials.put(dial, number));
@@ -59,58 +56,50 @@ final class FreeForms {
             value.mistake("what is missing: say what this colleague did");
         }
         return form.parsed("at", DrillFile::seconds)
-                .map(at ->
-                        new Event(
-                                at,
-                                form.text("what").orElse(""),
-                                form.text("by"),
-                                dials,
-                                form.parsed("do", Action::parse),
-                                Optional.ofNullable(form.values.get("job")).flatMap(FreeForms::job),
-                                form.says("certificate", "expires")));
+                .map(at -> new Event(
+                        at,
+                        form.text("what").orElse(""),
+                        form.text("by"),
+                        dials,
+                        form.parsed("do", Action::parse),
+                        Optional.ofNullable(form.values.get("job")).flatMap(FreeForms::job),
+                        form.says("certificate", "expires")));
     }
 
     private static Optional<Event.Job> job(YamlValue value) {
-        var form =
-                new FreeForms(value, Stream.of("name", "sql"), Stream.of("times", "transaction"));
+        var form = new FreeForms(value, Stream.of("name", "sql"), Stream.of("times", "transaction"));
         if (!form.values.containsKey("sql")) {
             value.mistake("sql is missing: write the statement that the job runs");
         }
-        return value.built(() ->
-                new Event.Job(
-                        form.text("name").orElse(""),
-                        form.text("sql").orElse(""),
-                        form.number("times", "").orElse(1),
-                        form.says("transaction", "true")));
+        return value.built(() -> new Event.Job(
+                form.text("name").orElse(""),
+                form.text("sql").orElse(""),
+                form.number("times", "").orElse(1),
+                form.says("transaction", "true")));
     }
 
     static Optional<Clue> clue(YamlValue value) {
         List<Evidence.Kind> kinds = List.of(Evidence.Kind.values());
-        var form =
-                new FreeForms(
-                        value,
-                        kinds.stream().map(Evidence.Kind::word),
-                        Stream.of("of", "atLeast", "slowerThan", "query"));
-        List<Evidence.Kind> named =
-                kinds.stream().filter(kind -> form.values.containsKey(kind.word())).toList();
+        var form = new FreeForms(
+                value, kinds.stream().map(Evidence.Kind::word), Stream.of("of", "atLeast", "slowerThan", "query"));
+        List<Evidence.Kind> named = kinds.stream()
+                .filter(kind -> form.values.containsKey(kind.word()))
+                .toList();
         if (named.size() != 1) {
-            value.mistake(
-                    "a clue has exactly one of "
-                            + Wording.either(kinds.stream().map(Evidence.Kind::word).toList()));
+            value.mistake("a clue has exactly one of "
+                    + Wording.either(kinds.stream().map(Evidence.Kind::word).toList()));
             return Optional.empty();
         }
         Evidence.Kind kind = named.getFirst();
-        if ((kind == Evidence.Kind.SQL || kind == Evidence.Kind.PLAN)
-                && !form.values.containsKey("query")) {
+        if ((kind == Evidence.Kind.SQL || kind == Evidence.Kind.PLAN) && !form.values.containsKey("query")) {
             value.mistake("query is missing: write a statement that shows this");
         }
-        return Optional.of(
-                new Clue(
-                        kind,
-                        form.text(kind.word()).orElse(""),
-                        form.text("of").orElse(""),
-                        form.number("atLeast", "").orElse(0),
-                        form.number("slowerThan", "ms").orElse(0),
-                        form.text("query")));
+        return Optional.of(new Clue(
+                kind,
+                form.text(kind.word()).orElse(""),
+                form.text("of").orElse(""),
+                form.number("atLeast", "").orElse(0),
+                form.number("slowerThan", "ms").orElse(0),
+                form.text("query")));
     }
 }

@@ -15,40 +15,39 @@ import java.util.stream.Stream;
 /// earlier ones of its service.
 public final class Releases {
     /// The shop's files, in the order in which to read them.
-    public static final List<String> FILES =
-            Stream.of(
-                            "Shop",
-                            "Catalog",
-                            "PageCache",
-                            "RecentlyViewed",
-                            "Suggestions",
-                            "Orders",
-                            "Stock",
-                            "Payments",
-                            "BankCertificate",
-                            "Mailer",
-                            "Server",
-                            "Dependency",
-                            "Database",
-                            "DatabaseQuota",
-                            "Settings",
-                            "Telemetry",
-                            "Form",
-                            "Json")
-                    .map(name -> name + ".java")
-                    .toList();
+    public static final List<String> FILES = Stream.of(
+                    "Shop",
+                    "Catalog",
+                    "PageCache",
+                    "RecentlyViewed",
+                    "Suggestions",
+                    "Orders",
+                    "Stock",
+                    "Payments",
+                    "BankCertificate",
+                    "Mailer",
+                    "Server",
+                    "Dependency",
+                    "Database",
+                    "DatabaseQuota",
+                    "Settings",
+                    "Telemetry",
+                    "Form",
+                    "Json")
+            .map(name -> name + ".java")
+            .toList();
 
     private final List<Change> changes;
 
     Releases(List<Change> changes) {
-        this.changes = changes.stream().filter(each -> each.release().isPresent()).toList();
+        this.changes =
+                changes.stream().filter(each -> each.release().isPresent()).toList();
     }
 
     /// A file that comes with Onsite, such as `shop/Orders.java`.
     public static String resource(String path) {
         try (InputStream in = Releases.class.getResourceAsStream("/onsite/incident/" + path)) {
-            return new String(
-                    Objects.requireNonNull(in, path).readAllBytes(), StandardCharsets.UTF_8);
+            return new String(Objects.requireNonNull(in, path).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -72,7 +71,8 @@ public final class Releases {
 
     /// The release that runs when the shift begins.
     public int deployed(Service service) {
-        return oldest(service) + (int) of(service, each -> each.ago().isPresent()).count();
+        return oldest(service)
+                + (int) of(service, each -> each.ago().isPresent()).count();
     }
 
     /// It may not be out yet.

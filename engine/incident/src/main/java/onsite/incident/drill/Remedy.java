@@ -9,12 +9,7 @@ import java.util.regex.Pattern;
 /// @param damage that it does, although no request fails because of it
 /// @param line in the drill's file
 public record Remedy(
-        Action action,
-        Optional<String> like,
-        Effect effect,
-        Optional<String> damage,
-        String says,
-        int line) {
+        Action action, Optional<String> like, Effect effect, Optional<String> damage, String says, int line) {
     /// Without `like`, any value of a setting counts that changes it in the same direction.
     ///
     /// @param start how the shop is set up when the pager rings

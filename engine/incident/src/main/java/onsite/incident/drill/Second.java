@@ -24,9 +24,8 @@ public record Second(int at, Map<Journey, Tally> tallies) {
     /// @param to exclusive; both ends may be outside of the shift
     public static Tally sum(List<Second> seconds, Journey journey, int from, int to) {
         int end = Math.clamp(to, 0, seconds.size());
-        return Tally.sum(
-                seconds.subList(Math.clamp(from, 0, end), end).stream()
-                        .map(each -> each.of(journey))
-                        .toList());
+        return Tally.sum(seconds.subList(Math.clamp(from, 0, end), end).stream()
+                .map(each -> each.of(journey))
+                .toList());
     }
 }

@@ -44,29 +44,12 @@ public enum Setting {
     public Map<Service, Integer> usual() {
         return new EnumMap<>(
                 switch (this) {
-                    case THREADS ->
-                            Map.of(Service.CATALOG, 24, Service.ORDERS, 24, Service.PAYMENTS, 24);
-                    case CONNECTIONS ->
-                            Map.of(Service.CATALOG, 8, Service.ORDERS, 8, Service.PAYMENTS, 8);
-                    case TIMEOUT ->
-                            Map.of(
-                                    Service.CATALOG,
-                                    300,
-                                    Service.ORDERS,
-                                    4_000,
-                                    Service.PAYMENTS,
-                                    3_000);
+                    case THREADS -> Map.of(Service.CATALOG, 24, Service.ORDERS, 24, Service.PAYMENTS, 24);
+                    case CONNECTIONS -> Map.of(Service.CATALOG, 8, Service.ORDERS, 8, Service.PAYMENTS, 8);
+                    case TIMEOUT -> Map.of(Service.CATALOG, 300, Service.ORDERS, 4_000, Service.PAYMENTS, 3_000);
                     case RETRIES -> Map.of(Service.ORDERS, 0, Service.PAYMENTS, 0);
                     case MEMORY ->
-                            Map.of(
-                                    Service.CATALOG,
-                                    48,
-                                    Service.ORDERS,
-                                    48,
-                                    Service.PAYMENTS,
-                                    48,
-                                    Service.MAILER,
-                                    48);
+                        Map.of(Service.CATALOG, 48, Service.ORDERS, 48, Service.PAYMENTS, 48, Service.MAILER, 48);
                     case CACHE -> Map.of(Service.CATALOG, 0);
                     case KEY -> Map.of(Service.ORDERS, 7);
                     case OLDEST_KEY -> Map.of(Service.PAYMENTS, 7);

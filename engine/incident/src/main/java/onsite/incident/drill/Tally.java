@@ -55,8 +55,6 @@ public record Tally(List<Integer> millis, Map<String, Integer> failures) {
     /// Of those that got their answer, by nearest rank; 0 if there are none.
     public int percentileMillis(int percent) {
         List<Integer> sorted = millis.stream().sorted().toList();
-        return sorted.isEmpty()
-                ? 0
-                : sorted.get(Math.max(0, Math.ceilDiv(sorted.size() * percent, 100) - 1));
+        return sorted.isEmpty() ? 0 : sorted.get(Math.max(0, Math.ceilDiv(sorted.size() * percent, 100) - 1));
     }
 }

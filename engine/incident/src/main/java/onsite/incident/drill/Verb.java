@@ -5,15 +5,9 @@ import java.util.stream.Stream;
 
 /// What people can do. The list is the same in every drill, so it gives nothing away.
 public enum Verb {
-    ROLL_BACK(
-            "roll back",
-            Target.SERVICE,
-            "Starts the previous release, one server after the other."),
+    ROLL_BACK("roll back", Target.SERVICE, "Starts the previous release, one server after the other."),
     DEPLOY("deploy", Target.SERVICE, "Starts the newest release, one server after the other."),
-    RESTART(
-            "restart",
-            Target.SERVICE_OR_SERVER,
-            "Replaces the processes, one server after the other."),
+    RESTART("restart", Target.SERVICE_OR_SERVER, "Replaces the processes, one server after the other."),
     ADD_SERVER("add a server to", Target.SERVICE, "Starts one more server."),
     TAKE_OUT("take out", Target.SERVER, "The server keeps running, but gets no more requests."),
     PUT_BACK("put back", Target.SERVER, "The server gets requests again."),
@@ -22,16 +16,12 @@ public enum Verb {
     SWITCH_ON("switch on", Target.SWITCH, "Switches a feature on in the whole shop."),
     LIMIT("limit", Target.CLIENT, "The load balancer allows this address one request a second."),
     STOP_LIMITING("stop limiting", Target.CLIENT, "Removes the limit for this address."),
-    STOP_JOB(
-            "stop the",
-            Target.JOB,
-            "Ends a database job, and rolls back what it hasn't committed."),
+    STOP_JOB("stop the", Target.JOB, "Ends a database job, and rolls back what it hasn't committed."),
     SET_ASIDE(
             "set aside the oldest message",
             Target.NONE,
             "Moves the first confirmation in the queue to the dead letters."),
-    EMPTY_QUEUE(
-            "empty the queue", Target.NONE, "Deletes every confirmation that hasn't been sent."),
+    EMPTY_QUEUE("empty the queue", Target.NONE, "Deletes every confirmation that hasn't been sent."),
     INSTALL_CERTIFICATE(
             "install the newest certificate",
             Target.NONE,
@@ -59,14 +49,12 @@ public enum Verb {
         public List<String> choices() {
             return switch (this) {
                 case SERVICE, SERVICE_OR_SERVER ->
-                        Stream.of(Service.values()).map(Service::word).toList();
+                    Stream.of(Service.values()).map(Service::word).toList();
                 case SETTING ->
-                        Stream.of(Setting.values())
-                                .flatMap(setting ->
-                                        setting.usual().keySet().stream()
-                                                .map(service ->
-                                                        setting.word() + " of " + service.word()))
-                                .toList();
+                    Stream.of(Setting.values())
+                            .flatMap(setting -> setting.usual().keySet().stream()
+                                    .map(service -> setting.word() + " of " + service.word()))
+                            .toList();
                 case SWITCH -> Stream.of(Switch.values()).map(Switch::word).toList();
                 case JOB -> List.of("backup", "import", "report");
                 case NONE, SERVER, CLIENT, PATH, SQL -> List.of();

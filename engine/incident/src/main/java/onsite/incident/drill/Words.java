@@ -22,14 +22,13 @@ final class Words {
         return all.stream()
                 .filter(each -> of(each).equals(word))
                 .findFirst()
-                .orElseThrow(() -> unknown(word, what, all.stream().map(Words::of).toList()));
+                .orElseThrow(
+                        () -> unknown(word, what, all.stream().map(Words::of).toList()));
     }
 
     static IllegalArgumentException unknown(String word, String what, List<String> known) {
         return new IllegalArgumentException(
-                (word.isEmpty()
-                                ? "Name a " + what
-                                : "There is no " + what + " " + Wording.quoted(word))
+                (word.isEmpty() ? "Name a " + what : "There is no " + what + " " + Wording.quoted(word))
                         + ": use "
                         + Wording.either(known)
                         + ".");
@@ -40,8 +39,7 @@ final class Words {
         Matcher number = Pattern.compile("(\\d{1,6}) ?" + Pattern.quote(unit)).matcher(text);
         if (!number.matches() || Integer.parseInt(number.group(1)) > most) {
             throw new IllegalArgumentException(
-                    "write a value from 0%s to %d%s, not %s"
-                            .formatted(unit, most, unit, Wording.quoted(text)));
+                    "write a value from 0%s to %d%s, not %s".formatted(unit, most, unit, Wording.quoted(text)));
         }
         return Integer.parseInt(number.group(1));
     }

@@ -32,19 +32,11 @@ import onsite.workshop.sandbox.CacheFile;
 /// workshop's cache, named after their source. Thread-safe.
 final class Builds {
     private static final List<String> STAGE =
-            List.of(
-                    "Supervisor",
-                    "Servers",
-                    "Balancer",
-                    "Customers",
-                    "Companies",
-                    "Certificates",
-                    "Administrator");
+            List.of("Supervisor", "Servers", "Balancer", "Customers", "Companies", "Certificates", "Administrator");
 
     /// The compiler sees no libraries, so it gets the signature of the one class that the shop
     /// extends. Its class file is left out of the jar.
-    private static final String SQLITE =
-            """
+    private static final String SQLITE = """
             package org.sqlite;
 
             public abstract class ProgressHandler {
@@ -64,19 +56,15 @@ final class Builds {
 
     Path supervisor() throws IOException, InterruptedException {
         var sources = new TreeMap<String, String>();
-        STAGE.forEach(
-                name -> sources.put(name + ".java", Releases.resource("stage/" + name + ".java")));
+        STAGE.forEach(name -> sources.put(name + ".java", Releases.resource("stage/" + name + ".java")));
         Stream.of("Telemetry", "Json", "Form", "DatabaseQuota")
-                .forEach(name ->
-                        sources.put(name + ".java", Releases.resource("shop/" + name + ".java")));
+                .forEach(name -> sources.put(name + ".java", Releases.resource("shop/" + name + ".java")));
         return jar("The supervisor", sources);
     }
 
     /// The jar of a program that uses the JDK and the driver as the shop does.
     Path training() throws IOException, InterruptedException {
-        return jar(
-                "The training",
-                new TreeMap<>(Map.of("Training.java", Releases.resource("stage/Training.java"))));
+        return jar("The training", new TreeMap<>(Map.of("Training.java", Releases.resource("stage/Training.java"))));
     }
 
     /// An ahead-of-time cache of those classes, which halves the time that a server needs to start.
@@ -88,11 +76,7 @@ final class Builds {
     /// @return empty if it can't be made; then everything works, more slowly
     synchronized Optional<Path> classCache(List<String> java, String classPath)
             throws IOException, InterruptedException {
-        String key =
-                String.join(" ", java)
-                        + classPath
-                        + Runtime.version()
-                        + Files.getLastModifiedTime(driver());
+        String key = String.join(" ", java) + classPath + Runtime.version() + Files.getLastModifiedTime(driver());
         Path cache = folder().resolve(digest(new TreeMap<>(Map.of(key, ""))) + ".aot");
         if (!hasTrained) {
             hasTrained = true;
@@ -101,24 +85,16 @@ final class Builds {
         return Optional.of(cache).filter(Files::exists);
     }
 
-    private void train(List<String> java, String classPath, Path cache)
-            throws IOException, InterruptedException {
+    private void train(List<String> java, String classPath, Path cache) throws IOException, InterruptedException {
         Path scratch = Files.createTempDirectory(folder(), "training");
         Path unfinished = scratch.resolve("classes.aot");
         var command = new ArrayList<>(java);
-        command.addAll(
-                List.of(
-                        "-Xrs",
-                        "-XX:AOTCacheOutput=" + unfinished,
-                        "-cp",
-                        classPath,
-                        "stage.Training",
-                        scratch.toString()));
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        command.addAll(List.of(
+                "-Xrs", "-XX:AOTCacheOutput=" + unfinished, "-cp", classPath, "stage.Training", scratch.toString()));
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         try {
             if (process.waitFor(2, TimeUnit.MINUTES)
                     && process.exitValue() == 0
@@ -137,8 +113,7 @@ final class Builds {
 
     /// @param name for messages
     /// @throws ShopException if it doesn't compile
-    Path jar(String name, SortedMap<String, String> sources)
-            throws IOException, InterruptedException {
+    Path jar(String name, SortedMap<String, String> sources) throws IOException, InterruptedException {
         Path jar = folder().resolve(digest(sources) + ".jar");
         CacheFile.makeOnce(jar, () -> CacheFile.write(jar, zipped(compiled(name, sources))));
         return jar;
@@ -152,15 +127,12 @@ final class Builds {
             return switch (workshop.compiler().compile(CompileWorkers.Mode.PLAIN, all)) {
                 case CompileWorkers.Compiled(Map<String, byte[]> classes) -> classes;
                 case CompileWorkers.Rejected(var messages) -> {
-                    var first =
-                            messages.stream()
-                                    .filter(each -> each.error())
-                                    .findFirst()
-                                    .orElseThrow();
+                    var first = messages.stream()
+                            .filter(each -> each.error())
+                            .findFirst()
+                            .orElseThrow();
                     throw new ShopException(
-                            first.file().isEmpty()
-                                    ? ShopException.Reason.BUSY
-                                    : ShopException.Reason.BROKEN,
+                            first.file().isEmpty() ? ShopException.Reason.BUSY : ShopException.Reason.BROKEN,
                             "%s doesn't compile: %s:%d: %s"
                                     .formatted(
                                             name,
@@ -187,11 +159,8 @@ final class Builds {
 
     private static String digest(SortedMap<String, String> sources) {
         try {
-            byte[] text =
-                    (Runtime.version().feature() + sources.toString())
-                            .getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
+            byte[] text = (Runtime.version().feature() + sources.toString()).getBytes(StandardCharsets.UTF_8);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

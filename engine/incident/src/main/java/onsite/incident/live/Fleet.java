@@ -52,9 +52,7 @@ final class Fleet {
     void open(Scenario scenario) {
         for (Service service : Service.values()) {
             releases.put(service, scenario.releases().deployed(service));
-            int added =
-                    Collections.frequency(
-                            scenario.before(), new Action(Verb.ADD_SERVER, service.word()));
+            int added = Collections.frequency(scenario.before(), new Action(Verb.ADD_SERVER, service.word()));
             for (int i = 1; i <= Math.min(service.serversMax(), service.servers() + added); i++) {
                 launch(service.server(i));
             }
@@ -71,13 +69,12 @@ final class Fleet {
 
     List<Server> servers() {
         return running.entrySet().stream()
-                .map(each ->
-                        new Server(
-                                each.getKey(),
-                                Service.of(each.getKey()),
-                                each.getValue().release(),
-                                each.getValue().state(),
-                                configuration.of(each.getKey())))
+                .map(each -> new Server(
+                        each.getKey(),
+                        Service.of(each.getKey()),
+                        each.getValue().release(),
+                        each.getValue().state(),
+                        configuration.of(each.getKey())))
                 .sorted(Comparator.comparing(Server::service).thenComparing(Server::name))
                 .toList();
     }
@@ -86,17 +83,12 @@ final class Fleet {
     /// @throws ShopException if there is no such server
     List<String> names(String place) {
         List<String> all = servers().stream().map(Server::name).toList();
-        List<String> names =
-                all.stream()
-                        .filter(name -> name.equals(place) || name.startsWith(place + "-"))
-                        .toList();
+        List<String> names = all.stream()
+                .filter(name -> name.equals(place) || name.startsWith(place + "-"))
+                .toList();
         if (names.isEmpty()) {
             throw ShopException.refused(
-                    "There is no server "
-                            + Wording.quoted(place)
-                            + ": use "
-                            + Wording.either(all)
-                            + ".");
+                    "There is no server " + Wording.quoted(place) + ": use " + Wording.either(all) + ".");
         }
         return names;
     }
@@ -174,8 +166,7 @@ final class Fleet {
     void takeOut(String name, boolean out) {
         synchronized (lock(name)) {
             if (!(out ? takenOut.add(name) : takenOut.remove(name))) {
-                throw ShopException.refused(
-                        name + (out ? " is already out." : " hasn't been taken out."));
+                throw ShopException.refused(name + (out ? " is already out." : " hasn't been taken out."));
             }
             if (!is(name, Server.State.DOWN)) {
                 admit(name);

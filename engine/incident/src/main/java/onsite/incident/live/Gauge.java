@@ -11,35 +11,30 @@ import onsite.incident.drill.Evidence;
 /// @param label for people, with the unit
 /// @param values NaN for a second in which the server said nothing
 /// @param limit the latest one, where there is one
-public record Gauge(
-        String server, String name, String label, List<Double> values, Optional<Double> limit) {
+public record Gauge(String server, String name, String label, List<Double> values, Optional<Double> limit) {
     /// @param limit the name of the gauge that bounds it; may be empty
     record Known(String name, String label, String limit) {}
 
-    static final List<Known> KNOWN =
-            List.of(
-                    new Known("http.server.active_requests", "Busy threads", "http.server.threads"),
-                    new Known("http.server.queued_requests", "Requests waiting for a thread", ""),
-                    new Known(
-                            "db.client.connection.used",
-                            "Connections in use",
-                            "db.client.connection.max"),
-                    new Known(
-                            "db.client.connection.pending_requests",
-                            "Threads waiting for a connection",
-                            ""),
-                    new Known("jvm.memory.used", "Heap, MB", "jvm.memory.limit"),
-                    new Known("process.cpu.percent", "CPU, % of a core", ""),
-                    new Known("db.busy.percent", "Database load, %", "db.busy.limit"),
-                    new Known("db.transaction.oldest", "Oldest transaction of a job, seconds", ""),
-                    new Known("queue.length", "Confirmations in the queue", ""));
+    static final List<Known> KNOWN = List.of(
+            new Known("http.server.active_requests", "Busy threads", "http.server.threads"),
+            new Known("http.server.queued_requests", "Requests waiting for a thread", ""),
+            new Known("db.client.connection.used", "Connections in use", "db.client.connection.max"),
+            new Known("db.client.connection.pending_requests", "Threads waiting for a connection", ""),
+            new Known("jvm.memory.used", "Heap, MB", "jvm.memory.limit"),
+            new Known("process.cpu.percent", "CPU, % of a core", ""),
+            new Known("db.busy.percent", "Database load, %", "db.busy.limit"),
+            new Known("db.transaction.oldest", "Oldest transaction of a job, seconds", ""),
+            new Known("queue.length", "Confirmations in the queue", ""));
 
     public Gauge {
         values = List.copyOf(values);
     }
 
     public double highest() {
-        return values.stream().filter(each -> !each.isNaN()).max(Double::compare).orElse(0.0);
+        return values.stream()
+                .filter(each -> !each.isNaN())
+                .max(Double::compare)
+                .orElse(0.0);
     }
 
     public Evidence evidence() {

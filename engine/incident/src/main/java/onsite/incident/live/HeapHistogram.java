@@ -15,8 +15,7 @@ import onsite.incident.drill.Evidence;
 ///
 /// @param rows the classes that take the most room, and the shop's own with the most objects
 public record HeapHistogram(String server, List<Row> rows) {
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^ *\\d+: +(\\d{1,15}) +(\\d{1,15}) +(\\S+)");
+    private static final Pattern ROW = Pattern.compile("(?m)^ *\\d+: +(\\d{1,15}) +(\\d{1,15}) +(\\S+)");
     private static final int LARGEST = 8;
     private static final int OURS = 5;
 
@@ -26,24 +25,18 @@ public record HeapHistogram(String server, List<Row> rows) {
 
     /// @param type such as `byte[]`
     /// @param moreObjects since the last histogram of this server; empty in the first one
-    public record Row(
-            String type,
-            long objects,
-            long bytes,
-            Optional<Long> moreObjects,
-            Optional<Long> moreBytes) {}
+    public record Row(String type, long objects, long bytes, Optional<Long> moreObjects, Optional<Long> moreBytes) {}
 
     static HeapHistogram parse(String server, String text, Optional<String> earlier) {
         Optional<Map<String, Row>> before = earlier.map(each -> rows(each, Optional.empty()));
         Collection<Row> all = rows(text, before).values();
-        Stream<Row> ours =
-                all.stream()
-                        .filter(row ->
-                                row.type().startsWith("shop.") && !row.type().contains("$$Lambda"))
-                        .sorted(Comparator.comparingLong(Row::objects).reversed())
-                        .limit(OURS);
+        Stream<Row> ours = all.stream()
+                .filter(row -> row.type().startsWith("shop.") && !row.type().contains("$$Lambda"))
+                .sorted(Comparator.comparingLong(Row::objects).reversed())
+                .limit(OURS);
         return new HeapHistogram(
-                server, Stream.concat(all.stream().limit(LARGEST), ours).distinct().toList());
+                server,
+                Stream.concat(all.stream().limit(LARGEST), ours).distinct().toList());
     }
 
     private static Map<String, Row> rows(String text, Optional<Map<String, Row>> before) {
@@ -53,9 +46,7 @@ public record HeapHistogram(String server, List<Row> rows) {
             long objects = Long.parseLong(row.group(1));
             long bytes = Long.parseLong(row.group(2));
             Optional<Row> old =
-                    before.map(all ->
-                            all.getOrDefault(
-                                    type, new Row(type, 0, 0, Optional.empty(), Optional.empty())));
+                    before.map(all -> all.getOrDefault(type, new Row(type, 0, 0, Optional.empty(), Optional.empty())));
             rows.putIfAbsent(
                     type,
                     new Row(

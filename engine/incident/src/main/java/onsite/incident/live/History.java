@@ -17,8 +17,7 @@ import onsite.incident.drill.Verb;
 
 /// The list of changes: what colleagues did before the shift, and during it so far.
 final class History {
-    private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
     private final Scenario scenario;
     private final Fleet fleet;
@@ -33,38 +32,29 @@ final class History {
     ///
     /// @param start the time of day at second 0
     List<ListedChange> at(int second, LocalTime start) {
-        Stream<ListedChange> during =
-                scenario.world().reversed().stream()
-                        .filter(event -> event.by().isPresent() && event.at() <= second)
-                        .map(event -> listed(event, start.plusSeconds(event.at())));
-        return Stream.concat(during, scenario.changes().stream().map(this::listed)).toList();
+        Stream<ListedChange> during = scenario.world().reversed().stream()
+                .filter(event -> event.by().isPresent() && event.at() <= second)
+                .map(event -> listed(event, start.plusSeconds(event.at())));
+        return Stream.concat(during, scenario.changes().stream().map(this::listed))
+                .toList();
     }
 
     private static ListedChange listed(Event event, LocalTime time) {
-        String sql =
-                event.action()
-                        .filter(each -> each.verb() == Verb.RUN)
-                        .map(Action::target)
-                        .orElse("");
+        String sql = event.action()
+                .filter(each -> each.verb() == Verb.RUN)
+                .map(Action::target)
+                .orElse("");
         return new ListedChange(
-                event.id(),
-                "at " + CLOCK.format(time),
-                event.by().orElseThrow(),
-                event.what(),
-                "",
-                List.of(),
-                sql);
+                event.id(), "at " + CLOCK.format(time), event.by().orElseThrow(), event.what(), "", List.of(), sql);
     }
 
     private ListedChange listed(Change change) {
         Optional<Change.Release> release = change.release();
-        boolean runs =
-                release.filter(each -> fleet.release(each.service()) == each.number()).isPresent();
+        boolean runs = release.filter(each -> fleet.release(each.service()) == each.number())
+                .isPresent();
         return new ListedChange(
                 change.id(),
-                change.ago()
-                        .map(ago -> ago + " ago")
-                        .orElse(runs ? "during this shift" : "built, not deployed"),
+                change.ago().map(ago -> ago + " ago").orElse(runs ? "during this shift" : "built, not deployed"),
                 change.by(),
                 change.what(),
                 release.map(Change.Release::file).orElse(""),

@@ -13,28 +13,24 @@ import java.util.Set;
 /// A JSON line that a server printed: a log line, a span that has ended, or its gauges.
 record Line(JsonNode json, long epochMillis) {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Set<String> STRUCTURE =
-            Set.of(
-                    "time",
-                    "service.name",
-                    "service.instance.id",
-                    "span",
-                    "ms",
-                    "trace_id",
-                    "span_id",
-                    "parent_id",
-                    "db.query.text");
+    private static final Set<String> STRUCTURE = Set.of(
+            "time",
+            "service.name",
+            "service.instance.id",
+            "span",
+            "ms",
+            "trace_id",
+            "span_id",
+            "parent_id",
+            "db.query.text");
 
     /// Empty for anything but a JSON object with a time.
     static Optional<Line> parse(String text) {
         try {
             JsonNode json = JSON.readTree(text);
-            return Optional.of(
-                    new Line(
-                            json,
-                            OffsetDateTime.parse(json.path("time").asText())
-                                    .toInstant()
-                                    .toEpochMilli()));
+            return Optional.of(new Line(
+                    json,
+                    OffsetDateTime.parse(json.path("time").asText()).toInstant().toEpochMilli()));
         } catch (JsonProcessingException | DateTimeParseException | ArithmeticException _) {
             return Optional.empty();
         }

@@ -12,13 +12,7 @@ import onsite.incident.drill.Evidence;
 /// @param diff of that file
 /// @param sql a release's migration, or what a colleague ran; may be empty
 public record ListedChange(
-        String id,
-        String when,
-        String by,
-        String what,
-        String file,
-        List<DiffLine> diff,
-        String sql) {
+        String id, String when, String by, String what, String file, List<DiffLine> diff, String sql) {
     public ListedChange {
         diff = List.copyOf(diff);
     }

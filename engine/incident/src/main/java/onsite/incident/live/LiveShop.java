@@ -58,15 +58,10 @@ public final class LiveShop implements AutoCloseable {
     private final Map<Clue, Sighting> sightings = new ConcurrentHashMap<>();
     private final List<String> mishaps = new CopyOnWriteArrayList<>();
     private final ReentrantLock acting = new ReentrantLock(true);
-    private final ExecutorService background =
-            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("shop-", 1).factory());
+    private final ExecutorService background = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("shop-", 1).factory());
 
-    LiveShop(
-            Scenario scenario,
-            Supervisor supervisor,
-            Fleet.Jars jars,
-            Path folder,
-            ZoneOffset zone) {
+    LiveShop(Scenario scenario, Supervisor supervisor, Fleet.Jars jars, Path folder, ZoneOffset zone) {
         this.scenario = scenario;
         this.supervisor = supervisor;
         this.folder = folder;
@@ -76,25 +71,15 @@ public final class LiveShop implements AutoCloseable {
         fleet = new Fleet(supervisor, configuration, jars);
         operator = new Operator(supervisor, fleet, configuration, scenario.releases());
         var history = new History(scenario, fleet);
-        sights =
-                new Sights(
-                        supervisor,
-                        results,
-                        observations,
-                        files,
-                        fleet,
-                        () -> history.at(now(), clock(0)));
+        sights = new Sights(supervisor, results, observations, files, fleet, () -> history.at(now(), clock(0)));
     }
 
     /// A drill that begins at three in the afternoon does so in a time zone of its own.
     static ZoneOffset zone(LocalTime clock, Instant now) {
-        long minutes =
-                ChronoUnit.MINUTES.between(
-                        LocalTime.ofInstant(now, ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES),
-                        clock);
+        long minutes = ChronoUnit.MINUTES.between(
+                LocalTime.ofInstant(now, ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES), clock);
         int half = MINUTES_PER_DAY / 2;
-        return ZoneOffset.ofTotalSeconds(
-                60 * (Math.floorMod(minutes + half, MINUTES_PER_DAY) - half));
+        return ZoneOffset.ofTotalSeconds(60 * (Math.floorMod(minutes + half, MINUTES_PER_DAY) - half));
     }
 
     /// Returns once all servers run and the first customers come.
@@ -128,12 +113,12 @@ public final class LiveShop implements AutoCloseable {
         }
         scenario.world().stream()
                 .filter(event -> event.at() > 0)
-                .forEach(event ->
-                        later(() -> {
-                            awaitSecond(event.at());
-                            happen(event);
-                        }));
-        later(() -> watch(signals.stream().flatMap(signal -> signal.when().stream()).toList()));
+                .forEach(event -> later(() -> {
+                    awaitSecond(event.at());
+                    happen(event);
+                }));
+        later(() ->
+                watch(signals.stream().flatMap(signal -> signal.when().stream()).toList()));
     }
 
     private interface Task {
@@ -171,10 +156,7 @@ public final class LiveShop implements AutoCloseable {
 
     private void happen(Event event) {
         event.dials().forEach(this::turn);
-        event.job()
-                .ifPresent(job ->
-                        supervisor.ask(
-                                "job", job.name(), job.sql(), job.times(), job.transaction()));
+        event.job().ifPresent(job -> supervisor.ask("job", job.name(), job.sql(), job.times(), job.transaction()));
         if (event.certificateExpires()) {
             supervisor.ask("expire");
         }
@@ -188,9 +170,7 @@ public final class LiveShop implements AutoCloseable {
                 if (!sightings.containsKey(clue)) {
                     for (Evidence evidence : sights.visible(clue.kind())) {
                         clue.foundIn(evidence)
-                                .ifPresent(fact ->
-                                        sightings.putIfAbsent(
-                                                clue, new Sighting(second, evidence, fact)));
+                                .ifPresent(fact -> sightings.putIfAbsent(clue, new Sighting(second, evidence, fact)));
                     }
                 }
             }
@@ -253,16 +233,15 @@ public final class LiveShop implements AutoCloseable {
 
     /// What a verb can be applied to right now; empty where people type, or name nothing.
     public List<String> choices(Verb verb) {
-        Stream<String> more =
-                switch (verb.target()) {
-                    case SERVER, SERVICE_OR_SERVER -> fleet.servers().stream().map(Server::name);
-                    case CLIENT ->
-                            sights.clients().stream()
-                                    .map(Client::address)
-                                    .filter(address -> address.contains("."))
-                                    .sorted();
-                    default -> Stream.empty();
-                };
+        Stream<String> more = switch (verb.target()) {
+            case SERVER, SERVICE_OR_SERVER -> fleet.servers().stream().map(Server::name);
+            case CLIENT ->
+                sights.clients().stream()
+                        .map(Client::address)
+                        .filter(address -> address.contains("."))
+                        .sorted();
+            default -> Stream.empty();
+        };
         return Stream.concat(verb.target().choices().stream(), more).toList();
     }
 
@@ -290,8 +269,7 @@ public final class LiveShop implements AutoCloseable {
     /// Changes the world outside, such as how many customers come.
     public void turn(Dial dial, int value) {
         if (value < 0 || value > dial.most()) {
-            throw ShopException.refused(
-                    "Set %s to a number from 0 to %d.".formatted(dial.word(), dial.most()));
+            throw ShopException.refused("Set %s to a number from 0 to %d.".formatted(dial.word(), dial.most()));
         }
         supervisor.ask("turn", dial.word(), value);
     }

@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
 final class LogFiles implements AutoCloseable {
     private static final long CHARACTERS_MAX = 512L << 20;
     private static final Pattern NAME =
-            Pattern.compile(
-                    "(catalog|orders|payments|mailer)-\\d|balancer|database|monitor|support");
+            Pattern.compile("(catalog|orders|payments|mailer)-\\d|balancer|database|monitor|support");
 
     private final Path folder;
     private final Map<String, Writer> files = new TreeMap<>();
@@ -56,7 +55,9 @@ final class LogFiles implements AutoCloseable {
                 file.flush();
             }
         }
-        return files.keySet().stream().map(server -> folder.resolve(server + ".jsonl")).toList();
+        return files.keySet().stream()
+                .map(server -> folder.resolve(server + ".jsonl"))
+                .toList();
     }
 
     /// The latest lines that match, the oldest first. Each line starts with its time.
@@ -65,9 +66,7 @@ final class LogFiles implements AutoCloseable {
         try {
             for (Path file : flush()) {
                 try (var reader =
-                        new BufferedReader(
-                                new InputStreamReader(
-                                        Files.newInputStream(file), StandardCharsets.UTF_8))) {
+                        new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
                     reader.lines()
                             .filter(line -> line.endsWith("}"))
                             .filter(matches)

@@ -36,10 +36,6 @@ public record LogGroup(
 
     public Evidence evidence() {
         return new Evidence(
-                Evidence.Kind.LOG,
-                service,
-                pattern(message),
-                message,
-                List.of(new Evidence.Fact(message, count())));
+                Evidence.Kind.LOG, service, pattern(message), message, List.of(new Evidence.Fact(message, count())));
     }
 }

@@ -50,13 +50,7 @@ final class Observations {
     private record RouteName(String service, String name) {}
 
     private record Request(
-            RouteName route,
-            String server,
-            String client,
-            String trace,
-            long second,
-            int status,
-            int millis) {
+            RouteName route, String server, String client, String trace, long second, int status, int millis) {
         boolean failed() {
             return status >= 500 || status == 401;
         }
@@ -79,10 +73,7 @@ final class Observations {
         } else if (line.json().has("gauges")) {
             addGauges(line);
         } else {
-            String key =
-                    line.text("service.name")
-                            + line.text("level")
-                            + LogGroup.pattern(message(line));
+            String key = line.text("service.name") + line.text("level") + LogGroup.pattern(message(line));
             if (logs.size() < GROUPS_MAX || logs.containsKey(key)) {
                 Logged logged = logs.computeIfAbsent(key, _ -> new Logged(line));
                 logged.latest = line;
@@ -127,22 +118,15 @@ final class Observations {
         var route = new RouteName(server.replaceFirst("-\\d$", ""), line.text("span"));
         if (routes.size() < GROUPS_MAX || routes.containsKey(route)) {
             var request =
-                    new Request(
-                            route,
-                            server,
-                            client,
-                            line.text("trace_id"),
-                            line.epochSecond(),
-                            line.status(),
-                            (int) Math.round(line.millis()));
+                    new Request(route, server, client, line.text("trace_id"), line.epochSecond(), line.status(), (int)
+                            Math.round(line.millis()));
             Requests requests = routes.computeIfAbsent(route, _ -> new Requests());
             requests.millis
                     .computeIfAbsent(request.second(), _ -> new ArrayList<>())
                     .add(request.millis());
             requests.failures.merge(request.second(), request.failed() ? 1 : 0, Integer::sum);
             recent.add(request);
-            while (recent.size() > RECENT_MAX
-                    || recent.getFirst().second() < request.second() - RECENT_SECONDS) {
+            while (recent.size() > RECENT_MAX || recent.getFirst().second() < request.second() - RECENT_SECONDS) {
                 recent.removeFirst();
             }
         }
@@ -153,21 +137,19 @@ final class Observations {
         return logs.values().stream()
                 .map(logged -> group(logged, window))
                 .filter(group -> group.count() > 0)
-                .sorted(
-                        Comparator.comparingInt((LogGroup group) -> LEVELS.indexOf(group.level()))
-                                .thenComparingInt(LogGroup::count)
-                                .reversed())
+                .sorted(Comparator.comparingInt((LogGroup group) -> LEVELS.indexOf(group.level()))
+                        .thenComparingInt(LogGroup::count)
+                        .reversed())
                 .toList();
     }
 
     private static LogGroup group(Logged logged, Window window) {
         var servers = new HashMap<String, Integer>();
-        logged.counts.forEach((server, counts) ->
-                counts.forEach((second, count) -> {
-                    if (second >= window.from() && second < window.to()) {
-                        servers.merge(server, count, Integer::sum);
-                    }
-                }));
+        logged.counts.forEach((server, counts) -> counts.forEach((second, count) -> {
+            if (second >= window.from() && second < window.to()) {
+                servers.merge(server, count, Integer::sum);
+            }
+        }));
         Line line = logged.latest;
         return new LogGroup(
                 line.text("service.name"),
@@ -175,10 +157,9 @@ final class Observations {
                 message(line),
                 line.text("code"),
                 servers,
-                window.series(second ->
-                        logged.counts.values().stream()
-                                .mapToInt(counts -> counts.getOrDefault(second, 0))
-                                .sum()),
+                window.series(second -> logged.counts.values().stream()
+                        .mapToInt(counts -> counts.getOrDefault(second, 0))
+                        .sum()),
                 line.text("trace_id"));
     }
 
@@ -190,18 +171,16 @@ final class Observations {
     }
 
     private Route route(RouteName name, Requests requests, Window window) {
-        List<Request> latest = recent(window).filter(each -> each.route().equals(name)).toList();
+        List<Request> latest =
+                recent(window).filter(each -> each.route().equals(name)).toList();
         var servers = new TreeMap<String, Route.Share>();
         for (Request request : latest) {
             servers.merge(
                     request.server(),
                     new Route.Share(request.server(), 1, request.failed() ? 1 : 0),
-                    (a, b) ->
-                            new Route.Share(
-                                    a.server(), a.requests() + 1, a.failures() + b.failures()));
+                    (a, b) -> new Route.Share(a.server(), a.requests() + 1, a.failures() + b.failures()));
         }
-        List<List<Integer>> millis =
-                window.series(second -> requests.millis.getOrDefault(second, List.of()));
+        List<List<Integer>> millis = window.series(second -> requests.millis.getOrDefault(second, List.of()));
         return new Route(
                 name.service(),
                 name.name(),
@@ -217,39 +196,29 @@ final class Observations {
     /// Of those that customers gave up on, the earliest, because more of its spans have ended.
     private static String slowest(List<Request> requests) {
         return requests.stream()
-                .max(
-                        Comparator.comparingInt(
-                                each -> each.status() == 504 ? Integer.MAX_VALUE : each.millis()))
+                .max(Comparator.comparingInt(each -> each.status() == 504 ? Integer.MAX_VALUE : each.millis()))
                 .map(Request::trace)
                 .orElse("");
     }
 
     private Stream<Request> recent(Window window) {
-        return recent.stream()
-                .filter(each ->
-                        each.second() >= Math.max(window.from(), window.to() - RECENT_SECONDS));
+        return recent.stream().filter(each -> each.second() >= Math.max(window.from(), window.to() - RECENT_SECONDS));
     }
 
     /// The busiest first.
     synchronized List<Client> clients(Window window) {
-        List<Request> outside =
-                recent(window).filter(each -> !each.route().service().equals("payments")).toList();
+        List<Request> outside = recent(window)
+                .filter(each -> !each.route().service().equals("payments"))
+                .toList();
         return outside.stream().collect(Collectors.groupingBy(Request::client)).entrySet().stream()
-                .map(each ->
-                        new Client(
-                                each.getKey(),
-                                each.getValue().size(),
-                                Math.round(100f * each.getValue().size() / outside.size()),
-                                (int)
-                                        each.getValue().stream()
-                                                .filter(request ->
-                                                        request.status() >= 400
-                                                                && request.status() != 402)
-                                                .count()))
-                .sorted(
-                        Comparator.comparingInt(Client::requests)
-                                .reversed()
-                                .thenComparing(Client::address))
+                .map(each -> new Client(
+                        each.getKey(),
+                        each.getValue().size(),
+                        Math.round(100f * each.getValue().size() / outside.size()),
+                        (int) each.getValue().stream()
+                                .filter(request -> request.status() >= 400 && request.status() != 402)
+                                .count()))
+                .sorted(Comparator.comparingInt(Client::requests).reversed().thenComparing(Client::address))
                 .toList();
     }
 
@@ -259,17 +228,14 @@ final class Observations {
             for (Gauge.Known known : Gauge.KNOWN) {
                 NavigableMap<Long, Double> values = named.get(known.name());
                 if (values != null) {
-                    all.add(
-                            new Gauge(
-                                    server,
-                                    known.name(),
-                                    known.label(),
-                                    window.series(second ->
-                                            values.getOrDefault(
-                                                    second,
-                                                    values.getOrDefault(second - 1, Double.NaN))),
-                                    Optional.ofNullable(named.get(known.limit()))
-                                            .map(limits -> limits.lastEntry().getValue())));
+                    all.add(new Gauge(
+                            server,
+                            known.name(),
+                            known.label(),
+                            window.series(
+                                    second -> values.getOrDefault(second, values.getOrDefault(second - 1, Double.NaN))),
+                            Optional.ofNullable(named.get(known.limit()))
+                                    .map(limits -> limits.lastEntry().getValue())));
                 }
             }
         });

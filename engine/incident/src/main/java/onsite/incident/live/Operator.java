@@ -44,11 +44,9 @@ final class Operator {
             case SET -> set(action);
             case SWITCH_OFF, SWITCH_ON -> toggle(action);
             case LIMIT, STOP_LIMITING ->
-                    supervisor.ask("limit", target, action.verb() == Verb.LIMIT).asText();
+                supervisor.ask("limit", target, action.verb() == Verb.LIMIT).asText();
             case STOP_JOB -> supervisor.ask("cancel", target).asText();
-            case SET_ASIDE ->
-                    "Set aside "
-                            + messages("UPDATE outbox SET state = 'dead' WHERE id = " + OLDEST);
+            case SET_ASIDE -> "Set aside " + messages("UPDATE outbox SET state = 'dead' WHERE id = " + OLDEST);
             case EMPTY_QUEUE -> "Deleted " + messages("DELETE FROM outbox WHERE state = 'waiting'");
             case INSTALL_CERTIFICATE -> supervisor.ask("renew").asText();
             case POINT_MONITOR -> supervisor.ask("monitor", target).asText();
@@ -59,21 +57,18 @@ final class Operator {
     private String rollBack(Service service) throws InterruptedException {
         int release = fleet.release(service);
         if (release == releases.oldest(service)) {
-            throw ShopException.refused(
-                    "Release %d of %s has run for months, and no earlier one is kept."
-                            .formatted(release, service.word()));
+            throw ShopException.refused("Release %d of %s has run for months, and no earlier one is kept."
+                    .formatted(release, service.word()));
         }
         fleet.deploy(service, release - 1);
-        return "Rolled %s back from release %d to %d."
-                .formatted(service.word(), release, release - 1);
+        return "Rolled %s back from release %d to %d.".formatted(service.word(), release, release - 1);
     }
 
     private String deploy(Service service) throws InterruptedException {
         int newest = releases.newest(service);
         if (newest == fleet.release(service)) {
             throw ShopException.refused(
-                    "Release %d of %s is the newest, and it's already running."
-                            .formatted(newest, service.word()));
+                    "Release %d of %s is the newest, and it's already running.".formatted(newest, service.word()));
         }
         fleet.deploy(service, newest);
         return "Deployed release %d of %s.".formatted(newest, service.word());
@@ -90,9 +85,8 @@ final class Operator {
     private String add(Service service) throws InterruptedException {
         int count = fleet.names(service.word()).size();
         if (count == service.serversMax()) {
-            throw ShopException.refused(
-                    "You can't run more than %d %s %s."
-                            .formatted(count, service.word(), count == 1 ? "server" : "servers"));
+            throw ShopException.refused("You can't run more than %d %s %s."
+                    .formatted(count, service.word(), count == 1 ? "server" : "servers"));
         }
         fleet.replace(service.server(count + 1));
         return "Added " + service.server(count + 1) + ".";
@@ -101,15 +95,11 @@ final class Operator {
     private String set(Action action) throws InterruptedException {
         if (fleet.names(action.place()).stream()
                 .allMatch(name -> configuration.value(action.setting(), name) == action.value())) {
-            throw ShopException.refused(
-                    "The setting %s is already %d.".formatted(action.target(), action.value()));
+            throw ShopException.refused("The setting %s is already %d.".formatted(action.target(), action.value()));
         }
         configuration.apply(action);
         fleet.configure();
-        String restarted =
-                action.setting() == Setting.MEMORY
-                        ? ", and restarted " + restart(action.place())
-                        : "";
+        String restarted = action.setting() == Setting.MEMORY ? ", and restarted " + restart(action.place()) : "";
         return "Set %s to %d%s.".formatted(action.target(), action.value(), restarted);
     }
 
@@ -117,10 +107,8 @@ final class Operator {
         boolean on = action.verb() == Verb.SWITCH_ON;
         String state = on ? "on" : "off";
         if (Stream.of(Switch.values())
-                .anyMatch(each ->
-                        each.word().equals(action.target()) && configuration.isOn(each) == on)) {
-            throw ShopException.refused(
-                    "The switch %s is already %s.".formatted(action.target(), state));
+                .anyMatch(each -> each.word().equals(action.target()) && configuration.isOn(each) == on)) {
+            throw ShopException.refused("The switch %s is already %s.".formatted(action.target(), state));
         }
         configuration.apply(action);
         fleet.configure();

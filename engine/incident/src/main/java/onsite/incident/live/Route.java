@@ -34,25 +34,19 @@ public record Route(
     public Evidence evidence() {
         int peak = 0;
         for (int end = 1; end <= requests.size(); end++) {
-            peak =
-                    Math.max(
-                            peak,
-                            requests.subList(Math.max(0, end - WINDOW), end).stream()
-                                    .mapToInt(Integer::intValue)
-                                    .sum());
+            peak = Math.max(
+                    peak,
+                    requests.subList(Math.max(0, end - WINDOW), end).stream()
+                            .mapToInt(Integer::intValue)
+                            .sum());
         }
         var facts = new ArrayList<Evidence.Fact>();
-        facts.add(
-                new Evidence.Fact(
-                        name,
-                        (double) peak / WINDOW,
-                        millis.stream().max(Integer::compare).orElse(0)));
+        facts.add(new Evidence.Fact(
+                name,
+                (double) peak / WINDOW,
+                millis.stream().max(Integer::compare).orElse(0)));
         servers.forEach(each ->
-                facts.add(
-                        new Evidence.Fact(
-                                each.server() + " failed",
-                                100.0 * each.failures() / each.requests())));
-        return new Evidence(
-                Evidence.Kind.REQUESTS, service, name, "The requests for " + name, facts);
+                facts.add(new Evidence.Fact(each.server() + " failed", 100.0 * each.failures() / each.requests())));
+        return new Evidence(Evidence.Kind.REQUESTS, service, name, "The requests for " + name, facts);
     }
 }

@@ -11,8 +11,7 @@ import onsite.incident.drill.Setting;
 /// A process of the shop.
 ///
 /// @param name such as `orders-2`
-public record Server(
-        String name, Service service, int release, State state, Map<Setting, Integer> settings) {
+public record Server(String name, Service service, int release, State state, Map<Setting, Integer> settings) {
     public Server {
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
     }
@@ -27,13 +26,9 @@ public record Server(
     }
 
     public Evidence evidence() {
-        List<Evidence.Fact> facts =
-                settings.entrySet().stream()
-                        .map(each ->
-                                new Evidence.Fact(
-                                        each.getKey().word() + "=" + each.getValue() + ";",
-                                        each.getValue()))
-                        .toList();
+        List<Evidence.Fact> facts = settings.entrySet().stream()
+                .map(each -> new Evidence.Fact(each.getKey().word() + "=" + each.getValue() + ";", each.getValue()))
+                .toList();
         return new Evidence(Evidence.Kind.SETTINGS, name, "", "The settings of " + name, facts);
     }
 }

@@ -45,27 +45,25 @@ public final class Shops {
 
     /// The memory is the program's overhead instead. Without control groups, the workshop would
     /// otherwise read `/proc` 50 times a second, which takes more time than the shop itself.
-    private static final Allowance ALLOWANCE =
-            new Allowance(Duration.ofHours(1), Duration.ofHours(2), 0, 1 << 20, 0);
+    private static final Allowance ALLOWANCE = new Allowance(Duration.ofHours(1), Duration.ofHours(2), 0, 1 << 20, 0);
 
     /// How the supervisor and the servers start. Replaying the training's profiles would make each
     /// of them compile code that it may never run.
-    private static final List<String> JAVA =
-            List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:-UsePerfData",
-                    "-XX:+DisableAttachMechanism",
-                    "-XX:+UnlockDiagnosticVMOptions",
-                    "-XX:-AOTReplayTraining",
-                    "-XX:+ExitOnOutOfMemoryError",
-                    "-Xss512k",
-                    "-Xlog:disable",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "-Djava.net.preferIPv4Stack=true",
-                    "-Dsun.net.http.retryPost=false",
-                    "-Dsun.net.httpserver.nodelay=true");
+    private static final List<String> JAVA = List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData",
+            "-XX:+DisableAttachMechanism",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-AOTReplayTraining",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Xss512k",
+            "-Xlog:disable",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Djava.net.preferIPv4Stack=true",
+            "-Dsun.net.http.retryPost=false",
+            "-Dsun.net.httpserver.nodelay=true");
 
     private final Workshop workshop;
     private final Builds builds;
@@ -96,8 +94,7 @@ public final class Shops {
         return start(scenario, List.of(), folder);
     }
 
-    private LiveShop start(Scenario scenario, List<Signal> signals, Path folder)
-            throws InterruptedException {
+    private LiveShop start(Scenario scenario, List<Signal> signals, Path folder) throws InterruptedException {
         LiveShop shop = open(scenario, folder.toAbsolutePath());
         try {
             shop.begin(signals);
@@ -114,17 +111,13 @@ public final class Shops {
         try {
             Map<String, Path> jars = jars(scenario.releases());
             ZoneOffset zone = LiveShop.zone(scenario.clock(), clock.instant());
-            Supervisor supervisor =
-                    launch(jars.values(), Files.createDirectories(folder.resolve(DATA)), zone);
-            shop =
-                    new LiveShop(
-                            scenario,
-                            supervisor,
-                            (service, release) ->
-                                    Objects.requireNonNull(
-                                            jars.get(service.word() + " " + release)),
-                            folder,
-                            zone);
+            Supervisor supervisor = launch(jars.values(), Files.createDirectories(folder.resolve(DATA)), zone);
+            shop = new LiveShop(
+                    scenario,
+                    supervisor,
+                    (service, release) -> Objects.requireNonNull(jars.get(service.word() + " " + release)),
+                    folder,
+                    zone);
             shop.open();
             return shop;
         } catch (IOException e) {
@@ -143,9 +136,7 @@ public final class Shops {
     private Map<String, Path> jars(Releases releases) throws IOException, InterruptedException {
         var jars = new HashMap<String, Path>();
         for (Service service : Service.values()) {
-            for (int number = releases.oldest(service);
-                    number <= releases.newest(service);
-                    number++) {
+            for (int number = releases.oldest(service); number <= releases.newest(service); number++) {
                 String name = service.word() + " " + number;
                 jars.put(name, builds.jar("Release " + name, releases.source(service, number)));
             }
@@ -157,8 +148,7 @@ public final class Shops {
             throws IOException, InterruptedException {
         Path stage = builds.supervisor();
         List<Path> common = List.of(Builds.driver(), builds.training());
-        String classPath =
-                common.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        String classPath = common.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         Optional<Path> cache = builds.classCache(JAVA, classPath);
         var mounts = new ArrayList<>(jdk());
         Stream.of(List.of(stage), common, releases, cache.stream().toList())
@@ -170,32 +160,22 @@ public final class Shops {
         cache.ifPresent(file -> java.add("-XX:AOTCache=" + file));
         java.add("-Duser.timezone=GMT" + (zone.getTotalSeconds() == 0 ? "" : zone.getId()));
         var command = new ArrayList<>(java);
-        command.addAll(
-                List.of(
-                        "-Xmx96m",
-                        "-cp",
-                        classPath + File.pathSeparator + stage,
-                        "stage.Supervisor",
-                        data.toString(),
-                        classPath));
+        command.addAll(List.of(
+                "-Xmx96m",
+                "-cp",
+                classPath + File.pathSeparator + stage,
+                "stage.Supervisor",
+                data.toString(),
+                classPath));
         var program =
-                new StandardProgram(
-                        command,
-                        mounts,
-                        data,
-                        Map.of("LC_ALL", "C.UTF-8"),
-                        MEMORY_BYTES,
-                        THREADS,
-                        data);
+                new StandardProgram(command, mounts, data, Map.of("LC_ALL", "C.UTF-8"), MEMORY_BYTES, THREADS, data);
         StandardRunner runner;
         try (Workplace place = workshop.enter(Progress.NONE)) {
             runner = place.runner();
         }
         var job = runner.networked(Optional.of(data));
         try {
-            return new Supervisor(
-                    job,
-                    job.start(new Launch(program, java, List.of(), Optional.empty(), ALLOWANCE)));
+            return new Supervisor(job, job.start(new Launch(program, java, List.of(), Optional.empty(), ALLOWANCE)));
         } catch (IOException | RuntimeException e) {
             job.close();
             throw e;
@@ -207,17 +187,14 @@ public final class Shops {
         if (jdk.isEmpty()) {
             try (Workplace place = workshop.enter(Progress.NONE)) {
                 var source = new TreeMap<>(Map.of("Main.java", "class Main { void main() {} }"));
-                if (!(place.languages()
-                                .of(Language.JAVA)
-                                .build(source, Optional.empty(), MEMORY_BYTES)
+                if (!(place.languages().of(Language.JAVA).build(source, Optional.empty(), MEMORY_BYTES)
                         instanceof Compilation.Done<StandardProgram> done)) {
                     throw new IOException("Java's compiler doesn't work");
                 }
                 try (StandardProgram program = done.program()) {
-                    jdk =
-                            program.mounts().stream()
-                                    .filter(mount -> !mount.source().startsWith(program.folder()))
-                                    .toList();
+                    jdk = program.mounts().stream()
+                            .filter(mount -> !mount.source().startsWith(program.folder()))
+                            .toList();
                 }
             }
         }

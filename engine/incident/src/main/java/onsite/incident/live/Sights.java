@@ -70,13 +70,10 @@ public final class Sights {
     /// Reads the log files, so don't call it for every row of a page.
     public Optional<Trace> trace(String id) {
         String field = "\"trace_id\":\"" + id + "\"";
-        List<Line> lines =
-                files.find(line -> line.contains(field), SPANS_MAX).stream()
-                        .flatMap(line -> Line.parse(line).stream())
-                        .toList();
-        return lines.stream().anyMatch(Line::isSpan)
-                ? Optional.of(Trace.of(id, lines))
-                : Optional.empty();
+        List<Line> lines = files.find(line -> line.contains(field), SPANS_MAX).stream()
+                .flatMap(line -> Line.parse(line).stream())
+                .toList();
+        return lines.stream().anyMatch(Line::isSpan) ? Optional.of(Trace.of(id, lines)) : Optional.empty();
     }
 
     /// Of every server, and of the database.
@@ -95,7 +92,8 @@ public final class Sights {
 
     public ThreadDump threads(String server) {
         String name = fleet.names(server).getFirst();
-        var dump = ThreadDump.parse(name, supervisor.ask("diagnose", name, "threadPrint").asText());
+        var dump = ThreadDump.parse(
+                name, supervisor.ask("diagnose", name, "threadPrint").asText());
         remember(dump.evidence());
         return dump;
     }
@@ -104,8 +102,7 @@ public final class Sights {
     public HeapHistogram heap(String server) {
         String name = fleet.names(server).getFirst();
         String text = supervisor.ask("diagnose", name, "gcClassHistogram").asText();
-        var histogram =
-                HeapHistogram.parse(name, text, Optional.ofNullable(histograms.put(name, text)));
+        var histogram = HeapHistogram.parse(name, text, Optional.ofNullable(histograms.put(name, text)));
         remember(histogram.evidence());
         return histogram;
     }
@@ -113,8 +110,7 @@ public final class Sights {
     /// Runs a statement that can only read. To write, use the action `run`.
     public Table query(String sql) {
         boolean isPlan = sql.strip().toLowerCase(Locale.ROOT).startsWith("explain query plan");
-        return table(
-                isPlan ? Evidence.Kind.PLAN : Evidence.Kind.SQL, sql, supervisor.ask("query", sql));
+        return table(isPlan ? Evidence.Kind.PLAN : Evidence.Kind.SQL, sql, supervisor.ask("query", sql));
     }
 
     /// How the database would run a statement now, one step in each row. It may have `?` in it.
@@ -169,16 +165,16 @@ public final class Sights {
         return switch (kind) {
             case LOG -> logs().stream().map(LogGroup::evidence).toList();
             case TRACE ->
-                    observations.traces(new Observations.Window(now - 2, now)).stream()
-                            .map(Trace::evidence)
-                            .toList();
+                observations.traces(new Observations.Window(now - 2, now)).stream()
+                        .map(Trace::evidence)
+                        .toList();
             case REQUESTS -> routes().stream().map(Route::evidence).toList();
             case CLIENT -> clients().stream().map(Client::evidence).toList();
             case GAUGE -> gauges().stream().map(Gauge::evidence).toList();
             case SETTINGS -> servers().stream().map(Server::evidence).toList();
             case CHANGE -> changes().stream().map(ListedChange::evidence).toList();
             case PLAN, THREADS, HEAP, QUEUE, JOBS, SQL ->
-                    looks().stream().filter(each -> each.kind() == kind).toList();
+                looks().stream().filter(each -> each.kind() == kind).toList();
         };
     }
 }

@@ -42,26 +42,21 @@ final class Supervisor implements AutoCloseable {
     }
 
     void listen(Listener listener) {
-        Thread.ofPlatform()
-                .daemon()
-                .name("shop")
-                .start(() -> {
-                    try (InputStream in = program.output()) {
-                        read(in, listener);
-                    } catch (IOException _) {
-                        // it was ended while we read
-                    } finally {
-                        close();
-                    }
-                });
+        Thread.ofPlatform().daemon().name("shop").start(() -> {
+            try (InputStream in = program.output()) {
+                read(in, listener);
+            } catch (IOException _) {
+                // it was ended while we read
+            } finally {
+                close();
+            }
+        });
     }
 
     private void read(InputStream in, Listener listener) throws IOException {
         var line = new ByteArrayOutputStream();
         byte[] buffer = new byte[1 << 16];
-        for (int count = in.read(buffer);
-                count >= 0 && line.size() < LINE_BYTES_MAX;
-                count = in.read(buffer)) {
+        for (int count = in.read(buffer); count >= 0 && line.size() < LINE_BYTES_MAX; count = in.read(buffer)) {
             int from = 0;
             for (int at = 0; at < count; at++) {
                 if (buffer[at] == '\n') {
@@ -93,23 +88,17 @@ final class Supervisor implements AutoCloseable {
         var reply = new CompletableFuture<JsonNode>();
         waiting.put(id, reply);
         try {
-            send(
-                    id
-                            + Stream.of(words)
-                                    .map(word ->
-                                            " "
-                                                    + URLEncoder.encode(
-                                                            word.toString(),
-                                                            StandardCharsets.UTF_8))
-                                    .collect(Collectors.joining()));
+            send(id
+                    + Stream.of(words)
+                            .map(word -> " " + URLEncoder.encode(word.toString(), StandardCharsets.UTF_8))
+                            .collect(Collectors.joining()));
             JsonNode answer = reply.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             if (answer.has("refusal")) {
                 throw ShopException.refused(answer.path("refusal").asText());
             }
             return answer.path("result");
         } catch (TimeoutException _) {
-            throw new ShopException(
-                    ShopException.Reason.BUSY, "The shop didn't answer within a minute.");
+            throw new ShopException(ShopException.Reason.BUSY, "The shop didn't answer within a minute.");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw ShopException.broken("The shop is closing.");

@@ -19,15 +19,14 @@ public record Table(Evidence.Kind kind, String sql, List<String> columns, List<L
 
     /// With aligned columns, for a terminal.
     public String text() {
-        List<List<String>> all = Stream.concat(Stream.of(columns), rows.stream()).toList();
+        List<List<String>> all =
+                Stream.concat(Stream.of(columns), rows.stream()).toList();
         return all.stream()
-                .map(row ->
-                        IntStream.range(0, row.size())
-                                .mapToObj(at ->
-                                        row.get(at)
-                                                + " ".repeat(width(all, at) - row.get(at).length()))
-                                .collect(Collectors.joining("  "))
-                                .stripTrailing())
+                .map(row -> IntStream.range(0, row.size())
+                        .mapToObj(at -> row.get(at)
+                                + " ".repeat(width(all, at) - row.get(at).length()))
+                        .collect(Collectors.joining("  "))
+                        .stripTrailing())
                 .collect(Collectors.joining("\n"));
     }
 
@@ -41,23 +40,18 @@ public record Table(Evidence.Kind kind, String sql, List<String> columns, List<L
 
     /// Each row is a fact. Its amount is the number in its last column, or else 1.
     public Evidence evidence() {
-        List<Evidence.Fact> facts =
-                rows.stream()
-                        .filter(row -> !row.isEmpty())
-                        .map(row ->
-                                new Evidence.Fact(
-                                        String.join(" | ", row),
-                                        row.getLast().matches("\\d{1,9}")
-                                                ? Integer.parseInt(row.getLast())
-                                                : 1))
-                        .toList();
-        String title =
-                switch (kind) {
-                    case QUEUE -> "The queue of confirmations";
-                    case JOBS -> "The jobs in the database";
-                    case PLAN -> "The plan of " + sql;
-                    default -> "The result of " + sql;
-                };
+        List<Evidence.Fact> facts = rows.stream()
+                .filter(row -> !row.isEmpty())
+                .map(row -> new Evidence.Fact(
+                        String.join(" | ", row),
+                        row.getLast().matches("\\d{1,9}") ? Integer.parseInt(row.getLast()) : 1))
+                .toList();
+        String title = switch (kind) {
+            case QUEUE -> "The queue of confirmations";
+            case JOBS -> "The jobs in the database";
+            case PLAN -> "The plan of " + sql;
+            default -> "The result of " + sql;
+        };
         return new Evidence(kind, sql, "", title, facts);
     }
 }

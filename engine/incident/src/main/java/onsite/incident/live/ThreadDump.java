@@ -34,61 +34,49 @@ public record ThreadDump(String server, List<Group> groups, String deadlock, Str
     static ThreadDump parse(String server, String text) {
         int deadlock = text.indexOf(DEADLOCK);
         var counts = new LinkedHashMap<Group, Integer>();
-        for (String thread :
-                (deadlock < 0 ? text : text.substring(0, deadlock)).split("\n\n", -1)) {
+        for (String thread : (deadlock < 0 ? text : text.substring(0, deadlock)).split("\n\n", -1)) {
             Matcher state = STATE.matcher(thread);
             if (thread.strip().startsWith("\"worker-") && state.find()) {
                 List<String> frames = frames(thread);
-                counts.merge(
-                        new Group(1, frames.isEmpty() ? "IDLE" : state.group(1), frames),
-                        1,
-                        Integer::sum);
+                counts.merge(new Group(1, frames.isEmpty() ? "IDLE" : state.group(1), frames), 1, Integer::sum);
             }
         }
-        List<Group> groups =
-                counts.entrySet().stream()
-                        .map(each ->
-                                new Group(
-                                        each.getValue(),
-                                        each.getKey().state(),
-                                        each.getKey().frames()))
-                        .sorted(Comparator.comparingInt(Group::threads).reversed())
-                        .toList();
+        List<Group> groups = counts.entrySet().stream()
+                .map(each -> new Group(
+                        each.getValue(), each.getKey().state(), each.getKey().frames()))
+                .sorted(Comparator.comparingInt(Group::threads).reversed())
+                .toList();
         return new ThreadDump(
                 server,
                 groups,
                 deadlock < 0
                         ? ""
-                        : text.substring(deadlock).split("Java stack information", -1)[0].strip(),
+                        : text.substring(deadlock)
+                                .split("Java stack information", -1)[0]
+                                .strip(),
                 text);
     }
 
     private static List<String> frames(String thread) {
-        List<String> all =
-                thread.lines()
-                        .map(String::strip)
-                        .filter(line -> line.startsWith("at "))
-                        .map(line -> line.substring(3).replaceFirst("\\(java\\.\\w+@[^/]*/", "("))
-                        .toList();
-        List<String> ours =
-                all.stream()
-                        .filter(frame ->
-                                frame.startsWith("shop.")
-                                        && !frame.contains("$$Lambda")
-                                        && !frame.contains("lambda$"))
-                        .toList();
+        List<String> all = thread.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("at "))
+                .map(line -> line.substring(3).replaceFirst("\\(java\\.\\w+@[^/]*/", "("))
+                .toList();
+        List<String> ours = all.stream()
+                .filter(frame -> frame.startsWith("shop.") && !frame.contains("$$Lambda") && !frame.contains("lambda$"))
+                .toList();
         return ours.isEmpty()
                 ? ours
-                : Stream.concat(Stream.of(all.getFirst()), ours.stream()).distinct().toList();
+                : Stream.concat(Stream.of(all.getFirst()), ours.stream())
+                        .distinct()
+                        .toList();
     }
 
     public Evidence evidence() {
         var facts = new ArrayList<Evidence.Fact>();
         groups.forEach(group ->
-                facts.add(
-                        new Evidence.Fact(
-                                group.state() + " " + String.join(" ", group.frames()),
-                                group.threads())));
+                facts.add(new Evidence.Fact(group.state() + " " + String.join(" ", group.frames()), group.threads())));
         if (!deadlock.isEmpty()) {
             facts.add(new Evidence.Fact(DEADLOCK, 1));
         }

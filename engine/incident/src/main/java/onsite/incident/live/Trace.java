@@ -49,21 +49,14 @@ public record Trace(String id, List<Span> spans) {
     public Evidence evidence() {
         var facts = new LinkedHashMap<String, Evidence.Fact>();
         for (Span span : spans) {
-            String text =
-                    (span.server().replaceFirst("-\\d$", "")
-                                    + " "
-                                    + span.name()
-                                    + " "
-                                    + span.error())
-                            .strip();
+            String text = (span.server().replaceFirst("-\\d$", "") + " " + span.name() + " " + span.error()).strip();
             facts.merge(
                     text,
                     new Evidence.Fact(text, 1, span.millis()),
                     (a, b) -> new Evidence.Fact(text, a.amount() + 1, a.millis() + b.millis()));
         }
         String title =
-                "A trace of %s that took %d ms"
-                        .formatted(spans.getFirst().name(), Math.round(millis()));
+                "A trace of %s that took %d ms".formatted(spans.getFirst().name(), Math.round(millis()));
         return new Evidence(Evidence.Kind.TRACE, "", id, title, List.copyOf(facts.values()));
     }
 
@@ -71,22 +64,18 @@ public record Trace(String id, List<Span> spans) {
     ///
     /// @param lines of this trace, at least one of them a span
     static Trace of(String id, List<Line> lines) {
-        List<Line> left =
-                new ArrayList<>(
-                        lines.stream()
-                                .filter(Line::isSpan)
-                                .sorted(Comparator.comparingLong(Line::epochMillis))
-                                .toList());
+        List<Line> left = new ArrayList<>(lines.stream()
+                .filter(Line::isSpan)
+                .sorted(Comparator.comparingLong(Line::epochMillis))
+                .toList());
         long start = left.getFirst().epochMillis();
         var spans = new ArrayList<Span>();
         while (!left.isEmpty()) {
-            Set<String> ids =
-                    left.stream().map(line -> line.text("span_id")).collect(Collectors.toSet());
-            Line top =
-                    left.stream()
-                            .filter(line -> !ids.contains(line.text("parent_id")))
-                            .findFirst()
-                            .orElse(left.getFirst());
+            Set<String> ids = left.stream().map(line -> line.text("span_id")).collect(Collectors.toSet());
+            Line top = left.stream()
+                    .filter(line -> !ids.contains(line.text("parent_id")))
+                    .findFirst()
+                    .orElse(left.getFirst());
             add(top, spans.isEmpty() ? 0 : 1, start, left, spans);
         }
         return new Trace(id, spans);
@@ -98,23 +87,19 @@ public record Trace(String id, List<Span> spans) {
         }
         String query = line.text("db.query.text");
         String error =
-                line.status() >= 400 && line.status() != 402
-                        ? String.valueOf(line.status())
-                        : line.text("error.type");
-        spans.add(
-                new Span(
-                        query.isEmpty() ? line.text("span") : query,
-                        line.server(),
-                        depth,
-                        line.epochMillis() - start,
-                        line.millis(),
-                        !query.isEmpty(),
-                        error,
-                        line.attributes()));
-        for (Line child :
-                left.stream()
-                        .filter(each -> each.text("parent_id").equals(line.text("span_id")))
-                        .toList()) {
+                line.status() >= 400 && line.status() != 402 ? String.valueOf(line.status()) : line.text("error.type");
+        spans.add(new Span(
+                query.isEmpty() ? line.text("span") : query,
+                line.server(),
+                depth,
+                line.epochMillis() - start,
+                line.millis(),
+                !query.isEmpty(),
+                error,
+                line.attributes()));
+        for (Line child : left.stream()
+                .filter(each -> each.text("parent_id").equals(line.text("span_id")))
+                .toList()) {
             add(child, depth + 1, start, left, spans);
         }
     }

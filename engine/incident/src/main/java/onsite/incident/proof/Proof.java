@@ -50,8 +50,7 @@ public final class Proof {
     /// @param diagnostics what the file says and isn't true
     /// @param undecided what couldn't be checked, because the computer was too busy
     /// @param text everything that was seen, for people
-    public record Report(
-            Drill drill, List<Diagnostic> diagnostics, List<String> undecided, String text) {
+    public record Report(Drill drill, List<Diagnostic> diagnostics, List<String> undecided, String text) {
         public Report {
             diagnostics = List.copyOf(diagnostics);
             undecided = List.copyOf(undecided);
@@ -81,13 +80,9 @@ public final class Proof {
     }
 
     private static int places() {
-        var system =
-                (com.sun.management.OperatingSystemMXBean)
-                        ManagementFactory.getOperatingSystemMXBean();
+        var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         return Math.clamp(
-                system.getTotalMemorySize() / SHOP_BYTES,
-                1,
-                SHOPS_PER_CORE * system.getAvailableProcessors());
+                system.getTotalMemorySize() / SHOP_BYTES, 1, SHOPS_PER_CORE * system.getAvailableProcessors());
     }
 
     private static boolean isOverloaded() {
@@ -109,21 +104,16 @@ public final class Proof {
     /// @param depth for `SOLUTIONS`, a drill gets one shop: the pager has to ring, and the first
     ///   repair has to work
     public List<Report> of(List<Drill> drills, CheckDepth depth) throws InterruptedException {
-        ExecutorService threads =
-                Executors.newThreadPerTaskExecutor(
-                        Thread.ofPlatform().daemon().name("proof-", 1).factory());
+        ExecutorService threads = Executors.newThreadPerTaskExecutor(
+                Thread.ofPlatform().daemon().name("proof-", 1).factory());
         try {
             var runs = new HashMap<Slug, List<Future<List<Result>>>>();
             // First runs are the longest, so all of them start before the others.
             for (boolean first : List.of(true, false)) {
                 for (Drill drill : drills) {
-                    List<List<Remedy>> all =
-                            depth == CheckDepth.PROOF
-                                    ? runs(drill)
-                                    : List.of(List.of(repair(drill)));
+                    List<List<Remedy>> all = depth == CheckDepth.PROOF ? runs(drill) : List.of(List.of(repair(drill)));
                     boolean looks = first && depth == CheckDepth.PROOF;
-                    for (List<Remedy> run :
-                            first ? all.subList(0, 1) : all.subList(1, all.size())) {
+                    for (List<Remedy> run : first ? all.subList(0, 1) : all.subList(1, all.size())) {
                         awaitPlace();
                         runs.computeIfAbsent(drill.slug(), _ -> new ArrayList<>())
                                 .add(threads.submit(() -> proveInPlace(drill, run, looks)));
@@ -148,27 +138,22 @@ public final class Proof {
 
     /// The first action that removes the cause, or else the one that helps most.
     private static Remedy repair(Drill drill) {
-        return Collections.max(
-                drill.remedies(), Comparator.comparingInt(each -> ORDER.indexOf(each.effect())));
+        return Collections.max(drill.remedies(), Comparator.comparingInt(each -> ORDER.indexOf(each.effect())));
     }
 
     /// A run ends with an action that fixes the incident, or that changes it and can't be undone.
     static List<List<Remedy>> runs(Drill drill) {
         var runs = new ArrayList<List<Remedy>>();
         var run = new ArrayList<Remedy>();
-        for (Remedy remedy :
-                drill.remedies().stream()
-                        .sorted(Comparator.comparingInt(each -> ORDER.indexOf(each.effect())))
-                        .toList()) {
+        for (Remedy remedy : drill.remedies().stream()
+                .sorted(Comparator.comparingInt(each -> ORDER.indexOf(each.effect())))
+                .toList()) {
             run.add(remedy);
-            boolean leavesIncident =
-                    remedy.effect() == Effect.NOTHING
-                            || remedy.action().verb() == Verb.RESTART
-                            || Rehearsal.inverse(drill, remedy.action()).isPresent();
+            boolean leavesIncident = remedy.effect() == Effect.NOTHING
+                    || remedy.action().verb() == Verb.RESTART
+                    || Rehearsal.inverse(drill, remedy.action()).isPresent();
             // With a fault that comes and goes, each action takes minutes.
-            if (remedy.effect() == Effect.FIXES
-                    || !leavesIncident
-                    || (drill.periodSeconds() > 0 && run.size() == 2)) {
+            if (remedy.effect() == Effect.FIXES || !leavesIncident || (drill.periodSeconds() > 0 && run.size() == 2)) {
                 runs.add(List.copyOf(run));
                 run.clear();
             }
@@ -192,20 +177,20 @@ public final class Proof {
             throws InterruptedException, IOException {
         List<Result> shared = rehearse(drill, remedies, looks);
         if (shared.stream()
-                .anyMatch(each -> each.finding().remedy().isEmpty() && !each.finding().isTrue())) {
+                .anyMatch(each ->
+                        each.finding().remedy().isEmpty() && !each.finding().isTrue())) {
             shared = rehearse(drill, remedies, looks);
         }
-        var results =
-                new ArrayList<>(
-                        shared.stream().filter(each -> each.finding().remedy().isEmpty()).toList());
+        var results = new ArrayList<>(shared.stream()
+                .filter(each -> each.finding().remedy().isEmpty())
+                .toList());
         if (!results.getFirst().finding().isTrue()) {
             return results;
         }
-        List<Result> proven =
-                shared.stream()
-                        .filter(each ->
-                                each.finding().remedy().isPresent() && each.finding().isTrue())
-                        .toList();
+        List<Result> proven = shared.stream()
+                .filter(each ->
+                        each.finding().remedy().isPresent() && each.finding().isTrue())
+                .toList();
         results.addAll(proven);
         if (proven.size() < remedies.size()) {
             Remedy doubted = remedies.get(proven.size());
@@ -224,8 +209,7 @@ public final class Proof {
                                             Optional.of(doubted)),
                                     last.isSure() && !isOverloaded()));
             if (proven.size() + 1 < remedies.size()) {
-                results.addAll(
-                        prove(drill, remedies.subList(proven.size() + 1, remedies.size()), false));
+                results.addAll(prove(drill, remedies.subList(proven.size() + 1, remedies.size()), false));
             }
         }
         return results;
@@ -234,30 +218,21 @@ public final class Proof {
     /// The first result is about the pager, or about why the shop didn't run.
     private List<Result> rehearse(Drill drill, List<Remedy> remedies, boolean looks)
             throws InterruptedException, IOException {
-        Path folder =
-                Files.createTempDirectory(Files.createDirectories(scratch), drill.slug().text());
+        Path folder = Files.createTempDirectory(
+                Files.createDirectories(scratch), drill.slug().text());
         try (LiveShop shop = shops.start(drill, folder)) {
             boolean wasOverloaded = isOverloaded();
             List<Rehearsal.Finding> findings = new Rehearsal(drill, shop).hold(remedies, looks);
-            findings.forEach(each ->
-                    progress.accept(
-                            "%s: %s%s: %s"
-                                    .formatted(
-                                            drill.slug(),
-                                            each.isTrue() ? "" : "in doubt: ",
-                                            each.subject(),
-                                            each.what())));
+            findings.forEach(each -> progress.accept("%s: %s%s: %s"
+                    .formatted(drill.slug(), each.isTrue() ? "" : "in doubt: ", each.subject(), each.what())));
             boolean isSure = !wasOverloaded && !isOverloaded();
             return findings.stream()
                     .map(each -> new Result(each, each.isTrue() || isSure))
                     .toList();
         } catch (ShopException e) {
             progress.accept(drill.slug() + ": in doubt: " + e.sentence());
-            var finding =
-                    new Rehearsal.Finding(0, "the shop", false, e.sentence(), Optional.empty());
-            return List.of(
-                    new Result(
-                            finding, !(e.reason() == ShopException.Reason.BUSY && isOverloaded())));
+            var finding = new Rehearsal.Finding(0, "the shop", false, e.sentence(), Optional.empty());
+            return List.of(new Result(finding, !(e.reason() == ShopException.Reason.BUSY && isOverloaded())));
         } finally {
             BuildFolder.discard(folder);
         }
@@ -268,10 +243,9 @@ public final class Proof {
         var undecided = new LinkedHashSet<String>();
         var lines = new LinkedHashSet<String>(List.of(drill.slug() + ": " + drill.name()));
         boolean hasRung = false;
-        for (Result result :
-                results.stream()
-                        .sorted(Comparator.comparingInt(each -> each.finding().line()))
-                        .toList()) {
+        for (Result result : results.stream()
+                .sorted(Comparator.comparingInt(each -> each.finding().line()))
+                .toList()) {
             Rehearsal.Finding finding = result.finding();
             String sentence = finding.subject() + ": " + finding.what();
             if (finding.isTrue()) {
@@ -283,16 +257,12 @@ public final class Proof {
             } else if (result.isSure()) {
                 lines.add("  UNTRUE    " + sentence);
                 diagnostics.add(
-                        new Diagnostic(
-                                drill.file(),
-                                finding.line(),
-                                "a real run contradicts this: " + sentence));
+                        new Diagnostic(drill.file(), finding.line(), "a real run contradicts this: " + sentence));
             } else {
                 lines.add("  undecided " + sentence);
                 undecided.add(sentence + " (the computer was too busy to be sure)");
             }
         }
-        return new Report(
-                drill, List.copyOf(diagnostics), List.copyOf(undecided), String.join("\n", lines));
+        return new Report(drill, List.copyOf(diagnostics), List.copyOf(undecided), String.join("\n", lines));
     }
 }

@@ -35,8 +35,7 @@ final class Rehearsal {
     ///
     /// @param subject such as `pager`, or an action with its effect
     /// @param remedy that it's about, if any
-    record Finding(
-            int line, String subject, boolean isTrue, String what, Optional<Remedy> remedy) {}
+    record Finding(int line, String subject, boolean isTrue, String what, Optional<Remedy> remedy) {}
 
     private final Drill drill;
     private final LiveShop shop;
@@ -68,11 +67,7 @@ final class Rehearsal {
             if (!awaitIncident(since) || !attempt(remedy)) {
                 break;
             }
-            since =
-                    shop.now()
-                            - (remedy.effect() == Effect.NOTHING
-                                    ? Trial.window(drill.periodSeconds())
-                                    : 0);
+            since = shop.now() - (remedy.effect() == Effect.NOTHING ? Trial.window(drill.periodSeconds()) : 0);
             if (!remedy.equals(remedies.getLast())) {
                 since = undo(remedy.action()) ? shop.now() : since;
             }
@@ -85,32 +80,23 @@ final class Rehearsal {
             tick();
         }
         List<Alert.Page> pages = shop.pages();
-        int trigger =
-                drill.scenario().world().stream()
-                        .map(Event::at)
-                        .filter(at -> at > 0)
-                        .findFirst()
-                        .orElse(0);
+        int trigger = drill.scenario().world().stream()
+                .map(Event::at)
+                .filter(at -> at > 0)
+                .findFirst()
+                .orElse(0);
         if (!pages.isEmpty() && pages.getFirst().at() <= trigger) {
             findings.add(
-                    new Finding(
-                            drill.alertLine(),
-                            "pager",
-                            false,
-                            "rang before the first event",
-                            Optional.empty()));
+                    new Finding(drill.alertLine(), "pager", false, "rang before the first event", Optional.empty()));
             return false;
         }
         boolean rang = !pages.isEmpty() && shop.mishaps().isEmpty();
-        String what =
-                rang
-                        ? "rang after "
-                                + pages.getFirst().at()
-                                + " s: "
-                                + pages.getFirst().sentence()
-                        : shop.mishaps().stream()
-                                .findFirst()
-                                .orElse("didn't ring within " + PAGE_SECONDS_MAX + " s");
+        String what = rang
+                ? "rang after "
+                        + pages.getFirst().at()
+                        + " s: "
+                        + pages.getFirst().sentence()
+                : shop.mishaps().stream().findFirst().orElse("didn't ring within " + PAGE_SECONDS_MAX + " s");
         findings.add(new Finding(drill.alertLine(), "pager", rang, what, Optional.empty()));
         return rang;
     }
@@ -128,27 +114,19 @@ final class Rehearsal {
                 tick();
             }
         }
-        String what =
-                shop.sighting(clue)
-                        .map(seen ->
-                                "%s at %d s: %s [%s]"
-                                        .formatted(
-                                                clue.kind().word(),
-                                                seen.second(),
-                                                shortened(seen.fact().text()),
-                                                amount(seen.fact())))
-                        .orElse(
-                                "no "
-                                        + clue.kind().word()
-                                        + " ever showed "
-                                        + Wording.quoted(clue.text()));
-        return new Finding(
-                signal.line(), subject, shop.sighting(clue).isPresent(), what, Optional.empty());
+        String what = shop.sighting(clue)
+                .map(seen -> "%s at %d s: %s [%s]"
+                        .formatted(
+                                clue.kind().word(),
+                                seen.second(),
+                                shortened(seen.fact().text()),
+                                amount(seen.fact())))
+                .orElse("no " + clue.kind().word() + " ever showed " + Wording.quoted(clue.text()));
+        return new Finding(signal.line(), subject, shop.sighting(clue).isPresent(), what, Optional.empty());
     }
 
     private static String amount(Evidence.Fact fact) {
-        return Math.round(fact.amount())
-                + (fact.millis() > 0 ? ", " + Math.round(fact.millis()) + " ms" : "");
+        return Math.round(fact.amount()) + (fact.millis() > 0 ? ", " + Math.round(fact.millis()) + " ms" : "");
     }
 
     private static String shortened(String text) {
@@ -159,10 +137,7 @@ final class Rehearsal {
     /// Looks at what shows only to those who ask for it.
     private void ask(Clue clue) {
         Sights sights = shop.sights();
-        Stream<String> servers =
-                sights.servers().stream()
-                        .map(Server::name)
-                        .filter(name -> name.contains(clue.of()));
+        Stream<String> servers = sights.servers().stream().map(Server::name).filter(name -> name.contains(clue.of()));
         try {
             switch (clue.kind()) {
                 case THREADS -> servers.forEach(sights::threads);
@@ -180,8 +155,7 @@ final class Rehearsal {
 
     /// Waits until the alert holds for seconds that no earlier action has touched.
     private boolean awaitIncident(int since) throws InterruptedException {
-        shop.awaitSecond(
-                since + (drill.periodSeconds() == 0 ? Trial.LAG : drill.periodSeconds() / 2));
+        shop.awaitSecond(since + (drill.periodSeconds() == 0 ? Trial.LAG : drill.periodSeconds() / 2));
         int end = shop.now() + PAGE_SECONDS_MAX;
         while (!isIncident() && shop.now() < end) {
             tick();
@@ -211,13 +185,12 @@ final class Rehearsal {
             tick();
             verdict = trial.judge(remedy.effect(), shop.seconds());
         }
-        findings.add(
-                new Finding(
-                        remedy.line(),
-                        subject(remedy),
-                        verdict.get().isTrue(),
-                        verdict.get().what(),
-                        Optional.of(remedy)));
+        findings.add(new Finding(
+                remedy.line(),
+                subject(remedy),
+                verdict.get().isTrue(),
+                verdict.get().what(),
+                Optional.of(remedy)));
         return verdict.get().isTrue();
     }
 
@@ -239,22 +212,15 @@ final class Rehearsal {
         Releases releases = drill.scenario().releases();
         return switch (action.verb()) {
             case ROLL_BACK ->
-                    Optional.of(new Action(Verb.DEPLOY, target))
-                            .filter(_ ->
-                                    releases.deployed(Service.of(target))
-                                            == releases.newest(Service.of(target)));
+                Optional.of(new Action(Verb.DEPLOY, target))
+                        .filter(_ -> releases.deployed(Service.of(target)) == releases.newest(Service.of(target)));
             case TAKE_OUT -> Optional.of(new Action(Verb.PUT_BACK, target));
             case SWITCH_OFF -> Optional.of(new Action(Verb.SWITCH_ON, target));
             case SWITCH_ON -> Optional.of(new Action(Verb.SWITCH_OFF, target));
             case LIMIT -> Optional.of(new Action(Verb.STOP_LIMITING, target));
             case SET ->
-                    Optional.of(
-                            new Action(
-                                    Verb.SET,
-                                    target,
-                                    drill.scenario()
-                                            .afterEvents()
-                                            .value(action.setting(), action.place())));
+                Optional.of(new Action(
+                        Verb.SET, target, drill.scenario().afterEvents().value(action.setting(), action.place())));
             default -> Optional.empty();
         };
     }

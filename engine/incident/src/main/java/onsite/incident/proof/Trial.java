@@ -56,16 +56,12 @@ record Trial(Alert alert, int period, int began, int done) {
 
     private String shares(List<Second> shift, Journey journey, int from, int length) {
         return "%s bad: %d%% before, %d%% after"
-                .formatted(
-                        journey.plural(),
-                        before(shift, journey),
-                        share(shift, journey, from, length));
+                .formatted(journey.plural(), before(shift, journey), share(shift, journey, from, length));
     }
 
     /// Whether the alert's rule holds for a window that lies within these seconds.
     private boolean rings(List<Second> shift, int from, int to) {
-        return IntStream.rangeClosed(from + alert.seconds(), to)
-                .anyMatch(end -> alert.holds(shift, end));
+        return IntStream.rangeClosed(from + alert.seconds(), to).anyMatch(end -> alert.holds(shift, end));
     }
 
     private Optional<Verdict> recovery(Effect claimed, List<Second> shift) {
@@ -76,80 +72,58 @@ record Trial(Alert alert, int period, int began, int done) {
         }
         Tally after = Second.sum(shift, alert.of(), from, shift.size());
         // Without this, the tail of the outage would count as part of the recovery.
-        boolean hasSettled =
-                share(shift, alert.of(), from, LAG) <= after.badPercent() + FINE_PERCENT;
-        boolean helped =
-                after.all() > 0
-                        && after.badPercent() * 2 <= before(shift, alert.of())
-                        && !rings(shift, from, shift.size());
-        Optional<Journey> suffering =
-                Stream.of(Journey.values())
-                        .filter(each -> share(shift, each, from, quiet) > FINE_PERCENT)
-                        .findFirst();
+        boolean hasSettled = share(shift, alert.of(), from, LAG) <= after.badPercent() + FINE_PERCENT;
+        boolean helped = after.all() > 0
+                && after.badPercent() * 2 <= before(shift, alert.of())
+                && !rings(shift, from, shift.size());
+        Optional<Journey> suffering = Stream.of(Journey.values())
+                .filter(each -> share(shift, each, from, quiet) > FINE_PERCENT)
+                .findFirst();
         boolean isLate = from >= done + SETTLING_MAX + period;
         if (helped && (claimed == Effect.HELPS ? hasSettled || isLate : suffering.isEmpty())) {
-            return Optional.of(
-                    new Verdict(
-                            true, shares(shift, alert.of(), from, quiet) + " for " + quiet + " s"));
+            return Optional.of(new Verdict(true, shares(shift, alert.of(), from, quiet) + " for " + quiet + " s"));
         }
         return !isLate
                 ? Optional.empty()
                 : Optional.of(
-                        new Verdict(
-                                false,
-                                shares(
-                                        shift,
-                                        helped ? suffering.orElseThrow() : alert.of(),
-                                        from,
-                                        quiet)));
+                        new Verdict(false, shares(shift, helped ? suffering.orElseThrow() : alert.of(), from, quiet)));
     }
 
     private Optional<Verdict> relapse(List<Second> shift) {
         int before = before(shift, alert.of());
-        OptionalInt relief =
-                IntStream.rangeClosed(began, Math.min(done + SETTLING_MAX, shift.size() - LAG))
-                        .filter(from -> {
-                            Tally tally = Second.sum(shift, alert.of(), from, from + LAG);
-                            return tally.all() > 0
-                                    && tally.badPercent() * 3 <= before * 2
-                                    && tally.badPercent() < alert.percent();
-                        })
-                        .findFirst();
+        OptionalInt relief = IntStream.rangeClosed(began, Math.min(done + SETTLING_MAX, shift.size() - LAG))
+                .filter(from -> {
+                    Tally tally = Second.sum(shift, alert.of(), from, from + LAG);
+                    return tally.all() > 0
+                            && tally.badPercent() * 3 <= before * 2
+                            && tally.badPercent() < alert.percent();
+                })
+                .findFirst();
         if (relief.isEmpty()) {
             return shift.size() < done + SETTLING_MAX + LAG
                     ? Optional.empty()
                     : Optional.of(
-                            new Verdict(
-                                    false,
-                                    "it never helped; "
-                                            + shares(shift, alert.of(), done, SETTLING_MAX)));
+                            new Verdict(false, "it never helped; " + shares(shift, alert.of(), done, SETTLING_MAX)));
         }
         int from = relief.getAsInt();
         if (rings(shift, Math.max(from, done), shift.size())) {
-            int best =
-                    IntStream.rangeClosed(from, shift.size() - LAG)
-                            .map(at -> share(shift, alert.of(), at, LAG))
-                            .min()
-                            .orElseThrow();
-            return Optional.of(
-                    new Verdict(
-                            true,
-                            "%s bad: %d%% before, %d%% after; rang again after %d s"
-                                    .formatted(
-                                            alert.of().plural(),
-                                            before,
-                                            best,
-                                            shift.size() - done)));
+            int best = IntStream.rangeClosed(from, shift.size() - LAG)
+                    .map(at -> share(shift, alert.of(), at, LAG))
+                    .min()
+                    .orElseThrow();
+            return Optional.of(new Verdict(
+                    true,
+                    "%s bad: %d%% before, %d%% after; rang again after %d s"
+                            .formatted(alert.of().plural(), before, best, shift.size() - done)));
         }
         return shift.size() < done + RETURN_MAX
                 ? Optional.empty()
-                : Optional.of(
-                        new Verdict(
-                                false,
-                                "it didn't return within "
-                                        + RETURN_MAX
-                                        + " s; "
-                                        + shares(shift, alert.of(), from, shift.size() - from)));
+                : Optional.of(new Verdict(
+                        false,
+                        "it didn't return within "
+                                + RETURN_MAX
+                                + " s; "
+                                + shares(shift, alert.of(), from, shift.size() - from)));
     }
 
     private Optional<Verdict> persistence(Effect claimed, List<Second> shift) {
@@ -159,42 +133,31 @@ record Trial(Alert alert, int period, int began, int done) {
             return Optional.empty();
         }
         if (claimed == Effect.HURTS) {
-            return Optional.of(
-                    harm(shift)
-                            .map(what -> new Verdict(true, what))
-                            .orElse(new Verdict(false, shares(shift, alert.of(), from, length))));
+            return Optional.of(harm(shift)
+                    .map(what -> new Verdict(true, what))
+                    .orElse(new Verdict(false, shares(shift, alert.of(), from, length))));
         }
         // An incident may still be growing, so only other journeys can show that this made it
         // worse.
-        Optional<Journey> worse =
-                Journey.OF_CUSTOMERS.stream()
-                        .filter(each ->
-                                each != alert.of()
-                                        && Second.sum(shift, each, began - WINDOW, began).all() > 0)
-                        .filter(each ->
-                                share(shift, each, from, length)
-                                        >= before(shift, each) + 2 * WORSE_POINTS)
-                        .findFirst();
-        boolean stays =
-                share(shift, alert.of(), from, length) * 2 > before(shift, alert.of())
-                        || rings(shift, from, from + length);
+        Optional<Journey> worse = Journey.OF_CUSTOMERS.stream()
+                .filter(each -> each != alert.of()
+                        && Second.sum(shift, each, began - WINDOW, began).all() > 0)
+                .filter(each -> share(shift, each, from, length) >= before(shift, each) + 2 * WORSE_POINTS)
+                .findFirst();
+        boolean stays = share(shift, alert.of(), from, length) * 2 > before(shift, alert.of())
+                || rings(shift, from, from + length);
         return Optional.of(
-                new Verdict(
-                        stays && worse.isEmpty(),
-                        shares(shift, worse.orElse(alert.of()), from, length)));
+                new Verdict(stays && worse.isEmpty(), shares(shift, worse.orElse(alert.of()), from, length)));
     }
 
     /// The first journey of customers that got clearly worse for a while, at its worst.
     private Optional<String> harm(List<Second> shift) {
         int length = period == 0 ? LAG : period;
         for (Journey journey : Journey.OF_CUSTOMERS) {
-            int worst =
-                    IntStream.rangeClosed(began, shift.size() - length)
-                            .boxed()
-                            .max(
-                                    Comparator.comparingInt(
-                                            from -> share(shift, journey, from, length)))
-                            .orElseThrow();
+            int worst = IntStream.rangeClosed(began, shift.size() - length)
+                    .boxed()
+                    .max(Comparator.comparingInt(from -> share(shift, journey, from, length)))
+                    .orElseThrow();
             if (share(shift, journey, worst, length) >= before(shift, journey) + WORSE_POINTS) {
                 return Optional.of(shares(shift, journey, worst, length) + " at worst");
             }

@@ -67,26 +67,19 @@ public final class Conversation {
             reply(nextQuestion());
             return;
         }
-        Optional<Signal> signal =
-                drill.signals().stream()
-                        .filter(each -> each.id().equals(entry.get("signal")))
-                        .findFirst();
+        Optional<Signal> signal = drill.signals().stream()
+                .filter(each -> each.id().equals(entry.get("signal")))
+                .findFirst();
         List<String> maybe = entry.get("maybe").lines().toList();
         if (signal.isPresent()) {
             heard.add(signal.get());
             askedBeforeFix |= signal.get().decides() && !outcomes.contains(Move.Outcome.FIXED);
-            reply(
-                    (drill.isFixedBy(actions) ? "This is how it looked before your fix. " : "")
-                            + signal.get().says());
+            reply((drill.isFixedBy(actions) ? "This is how it looked before your fix. " : "")
+                    + signal.get().says());
         } else if (!maybe.isEmpty()) {
-            lines.add(
-                    new Line(
-                            false,
-                            maybe.size() == 1 ? "Do you mean this?" : "Do you mean one of these?",
-                            maybe));
+            lines.add(new Line(false, maybe.size() == 1 ? "Do you mean this?" : "Do you mean one of these?", maybe));
         } else {
-            reply(
-                    "I don't have anything on that. Ask about something you could look at, or choose an action below.");
+            reply("I don't have anything on that. Ask about something you could look at, or choose an action below.");
         }
     }
 
@@ -112,14 +105,11 @@ public final class Conversation {
         } else if (gone && !drill.isFixedBy(actions)) {
             outcome(Move.Outcome.HARMED, "Now the problem is back.");
         } else if (gone) {
-            boolean sound =
-                    undoes
-                            || !again
-                                    && effect.filter(it -> it == Effect.FIXES || it == Effect.HELPS)
-                                            .isPresent();
-            outcome(
-                    sound ? Move.Outcome.TIDIED : Move.Outcome.NOTHING,
-                    "Done. You had already dealt with the cause.");
+            boolean sound = undoes
+                    || !again
+                            && effect.filter(it -> it == Effect.FIXES || it == Effect.HELPS)
+                                    .isPresent();
+            outcome(sound ? Move.Outcome.TIDIED : Move.Outcome.NOTHING, "Done. You had already dealt with the cause.");
         } else if (remedy.isPresent()) {
             outcome(outcome(remedy.get().effect()), remedy.get().says());
         } else {
@@ -145,18 +135,14 @@ public final class Conversation {
 
     private void named(Entry entry) {
         cause = Optional.of(entry);
-        List<String> chosen =
-                diagnosis().parts().stream()
-                        .map(Diagnosis.Part::chosen)
-                        .filter(label -> !label.isEmpty())
-                        .toList();
-        lines.add(
-                new Line(
-                        true,
-                        chosen.isEmpty()
-                                ? "I don't know the cause."
-                                : "My diagnosis: " + String.join("; ", chosen) + ".",
-                        List.of()));
+        List<String> chosen = diagnosis().parts().stream()
+                .map(Diagnosis.Part::chosen)
+                .filter(label -> !label.isEmpty())
+                .toList();
+        lines.add(new Line(
+                true,
+                chosen.isEmpty() ? "I don't know the cause." : "My diagnosis: " + String.join("; ", chosen) + ".",
+                List.of()));
         reply("Here's what happened. " + drill.cause().says());
         reply(nextQuestion());
     }
@@ -166,9 +152,7 @@ public final class Conversation {
     }
 
     private String nextQuestion() {
-        return hasQuestionsLeft()
-                ? followUps().get(answers.size()).asks()
-                : "Thanks, that's all I have.";
+        return hasQuestionsLeft() ? followUps().get(answers.size()).asks() : "Thanks, that's all I have.";
     }
 
     public boolean hasQuestionsLeft() {
@@ -221,23 +205,16 @@ public final class Conversation {
 
     public List<Answer> answers() {
         return IntStream.range(0, drill.followUps().size())
-                .mapToObj(at ->
-                        new Answer(
-                                drill.followUps().get(at),
-                                at < answers.size() ? answers.get(at) : ""))
+                .mapToObj(at -> new Answer(drill.followUps().get(at), at < answers.size() ? answers.get(at) : ""))
                 .toList();
     }
 
     public Standing standing() {
         boolean fixed = drill.isFixedBy(actions);
-        boolean helped =
-                IntStream.range(0, actions.size())
-                        .anyMatch(at ->
-                                outcomes.get(at) == Move.Outcome.HELPED
-                                        && actions.subList(at + 1, actions.size()).stream()
-                                                .noneMatch(later ->
-                                                        Move.undoes(
-                                                                later, List.of(actions.get(at)))));
+        boolean helped = IntStream.range(0, actions.size())
+                .anyMatch(at -> outcomes.get(at) == Move.Outcome.HELPED
+                        && actions.subList(at + 1, actions.size()).stream()
+                                .noneMatch(later -> Move.undoes(later, List.of(actions.get(at)))));
         return new Standing(
                 fixed || helped,
                 fixed,

@@ -29,8 +29,7 @@ public record Diagnosis(Part where, Part what, Part since) {
                         "what",
                         "What was it?",
                         Stream.of(Cause.What.values()).map(Cause.What::choice).toList()),
-                new Question(
-                        "since", "Which change or event is most to blame?", drill.sinceChoices()));
+                new Question("since", "Which change or event is most to blame?", drill.sinceChoices()));
     }
 
     static Diagnosis of(Drill drill, Optional<Entry> named) {
@@ -50,8 +49,7 @@ public record Diagnosis(Part where, Part what, Part since) {
 
     private static Part part(Question question, List<String> right, Optional<Entry> named) {
         String chosen = named.map(entry -> entry.get(question.field())).orElse("");
-        return new Part(
-                label(question, chosen), right.contains(chosen), label(question, right.getFirst()));
+        return new Part(label(question, chosen), right.contains(chosen), label(question, right.getFirst()));
     }
 
     private static String label(Question question, String id) {

@@ -88,7 +88,9 @@ public record Entry(Type type, int second, Map<String, String> fields) {
 
     /// Of a field that has several, with spaces between them.
     public List<String> words(String field) {
-        return Stream.of(get(field).split(" ", -1)).filter(word -> !word.isEmpty()).toList();
+        return Stream.of(get(field).split(" ", -1))
+                .filter(word -> !word.isEmpty())
+                .toList();
     }
 
     /// Empty if its text isn't one.

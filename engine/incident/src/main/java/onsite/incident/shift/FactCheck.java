@@ -16,14 +16,11 @@ import onsite.incident.drill.Journey;
 public final class FactCheck {
 
     private static final Pattern TIME =
-            Pattern.compile(
-                    "(?i)\\b(?:at|from|until|since|around) ((\\d\\d):([0-5]\\d)(?::[0-5]\\d)?)\\b");
-    private static final Pattern VICTIMS =
-            Pattern.compile(
-                    "(?i)(?<![\\d.,:])(\\d{1,3}(?:,\\d{3})|\\d{1,6}) (?:of [\\d,]+ )?(?:customers|people|users|checkouts|requests|page views) (?:couldn|could not|failed|were affected|suffered)(?![^.]*\\b(?:per|each|every|a) (?:second|minute))");
-    private static final Pattern LENGTH =
-            Pattern.compile(
-                    "(?i)\\b(?:down for|broken for|(?:outage|incident) lasted(?: for)?) (?:about |almost |nearly |over )?((\\d{1,4}) (second|minute|hour)s?)");
+            Pattern.compile("(?i)\\b(?:at|from|until|since|around) ((\\d\\d):([0-5]\\d)(?::[0-5]\\d)?)\\b");
+    private static final Pattern VICTIMS = Pattern.compile(
+            "(?i)(?<![\\d.,:])(\\d{1,3}(?:,\\d{3})|\\d{1,6}) (?:of [\\d,]+ )?(?:customers|people|users|checkouts|requests|page views) (?:couldn|could not|failed|were affected|suffered)(?![^.]*\\b(?:per|each|every|a) (?:second|minute))");
+    private static final Pattern LENGTH = Pattern.compile(
+            "(?i)\\b(?:down for|broken for|(?:outage|incident) lasted(?: for)?) (?:about |almost |nearly |over )?((\\d{1,4}) (second|minute|hour)s?)");
 
     /// Seconds. A time further from the shift is about something else.
     private static final int NEARBY = 20 * 60;
@@ -50,75 +47,63 @@ public final class FactCheck {
                 .toList();
     }
 
-    private static List<Doubt> doubts(
-            Pattern pattern, String text, Function<MatchResult, Optional<String>> check) {
+    private static List<Doubt> doubts(Pattern pattern, String text, Function<MatchResult, Optional<String>> check) {
         return pattern.matcher(text)
                 .results()
-                .flatMap(found ->
-                        check
-                                .apply(found)
-                                .map(sentence -> new Doubt(found.start(1), sentence))
-                                .stream())
+                .flatMap(found -> check.apply(found).map(sentence -> new Doubt(found.start(1), sentence)).stream())
                 .toList();
     }
 
     private Optional<String> time(MatchResult found) {
-        int minute =
-                3600 * Integer.parseInt(found.group(2)) + 60 * Integer.parseInt(found.group(3));
+        int minute = 3600 * Integer.parseInt(found.group(2)) + 60 * Integer.parseInt(found.group(3));
         int at = Math.floorMod(minute - shift.time(0).toSecondOfDay() + NEARBY, 24 * 3600) - NEARBY;
-        boolean promised =
-                shift.all(Entry.Type.TELL).stream()
-                        .flatMap(tell -> Timeline.due(tell).stream())
-                        .anyMatch(due -> Math.abs(due - at) <= 60);
+        boolean promised = shift.all(Entry.Type.TELL).stream()
+                .flatMap(tell -> Timeline.due(tell).stream())
+                .anyMatch(due -> Math.abs(due - at) <= 60);
         if (at <= shift.now() || at > shift.now() + NEARBY || promised) {
             return Optional.empty();
         }
-        return Optional.of(
-                "The record has nothing at "
-                        + found.group(1)
-                        + ". Your shift ran from "
-                        + shift.minute(0)
-                        + " to "
-                        + shift.minute(shift.now())
-                        + ".");
+        return Optional.of("The record has nothing at "
+                + found.group(1)
+                + ". Your shift ran from "
+                + shift.minute(0)
+                + " to "
+                + shift.minute(shift.now())
+                + ".");
     }
 
     private Optional<String> victims(MatchResult found) {
         int claimed = Integer.parseInt(found.group(1).replace(",", ""));
         Impact impact = shift.impact();
         // People may count from any step to any other.
-        List<Integer> moments =
-                Stream.concat(
-                                Stream.of(0, shift.now()),
-                                Timeline.of(findings).stream().map(Timeline.Step::second))
-                        .toList();
+        List<Integer> moments = Stream.concat(
+                        Stream.of(0, shift.now()),
+                        Timeline.of(findings).stream().map(Timeline.Step::second))
+                .toList();
         for (int from : moments) {
             for (int to : moments) {
                 if (isAbout(claimed, impact.suffered(from, to), 0)
                         || Journey.OF_CUSTOMERS.stream()
-                                .anyMatch(
-                                        it -> isAbout(claimed, impact.of(it, from, to).bad(), 0))) {
+                                .anyMatch(it ->
+                                        isAbout(claimed, impact.of(it, from, to).bad(), 0))) {
                     return Optional.empty();
                 }
             }
         }
-        return Optional.of(
-                "The record doesn't show " + found.group(1) + ". " + impact.summary() + ".");
+        return Optional.of("The record doesn't show " + found.group(1) + ". " + impact.summary() + ".");
     }
 
     private Optional<String> length(MatchResult found) {
-        int unit =
-                switch (found.group(3).toLowerCase(Locale.ROOT)) {
-                    case "second" -> 1;
-                    case "minute" -> 60;
-                    default -> 3600;
-                };
+        int unit = switch (found.group(3).toLowerCase(Locale.ROOT)) {
+            case "second" -> 1;
+            case "minute" -> 60;
+            default -> 3600;
+        };
         int claimed = unit * Integer.parseInt(found.group(2));
-        List<Integer> bad =
-                IntStream.range(0, shift.now())
-                        .filter(at -> shift.impact().suffered(at, at + 1) > 0)
-                        .boxed()
-                        .toList();
+        List<Integer> bad = IntStream.range(0, shift.now())
+                .filter(at -> shift.impact().suffered(at, at + 1) > 0)
+                .boxed()
+                .toList();
         int longest = bad.isEmpty() ? 0 : bad.getLast() + 1 - bad.getFirst();
         // A shorter time may be about a part of the incident.
         return claimed <= longest || isAbout(claimed, longest, unit)
@@ -126,9 +111,7 @@ public final class FactCheck {
                 : Optional.of(
                         bad.isEmpty()
                                 ? "No customer was affected."
-                                : "The first and the last failure were only "
-                                        + Phrases.duration(longest)
-                                        + " apart.");
+                                : "The first and the last failure were only " + Phrases.duration(longest) + " apart.");
     }
 
     /// People round.

@@ -30,12 +30,11 @@ public final class Findings {
         this.shift = shift;
         Drill drill = shift.drill();
         calmSince = shift.calmSince();
-        boolean removed = drill.isFixedBy(shift.deeds().stream().map(Shift.Deed::action).toList());
+        boolean removed =
+                drill.isFixedBy(shift.deeds().stream().map(Shift.Deed::action).toList());
         // Without a repair, a few calm seconds prove nothing.
         int needed = removed ? Math.max(Shift.SETTLING, drill.periodSeconds()) : shift.lastMinute();
-        fine =
-                shift.now() - calmSince >= needed
-                        || shift.ending().equals(Optional.of(Entry.Ending.HELD));
+        fine = shift.now() - calmSince >= needed || shift.ending().equals(Optional.of(Entry.Ending.HELD));
         fixed = removed && fine;
         moves = new Moves(shift, fixed).all();
         diagnosis = Diagnosis.of(drill, shift.last(Entry.Type.CAUSE));
@@ -68,20 +67,22 @@ public final class Findings {
                 fixed,
                 diagnosis.isRight(),
                 proof().isPresent(),
-                (int) moves.stream().filter(move -> move.outcome() == Move.Outcome.HARMED).count(),
+                (int) moves.stream()
+                        .filter(move -> move.outcome() == Move.Outcome.HARMED)
+                        .count(),
                 (int) moves.stream().filter(move -> move.outcome().isWasted()).count(),
-                knew().flatMap(at -> relief(at).map(move -> move.deed().began() - at)).orElse(0)
+                knew().flatMap(at -> relief(at).map(move -> move.deed().began() - at))
+                                .orElse(0)
                         >= DELAY,
                 blind());
     }
 
     /// A pin that was removed again still shows that they had the evidence.
     private int blind() {
-        Optional<Integer> evidence =
-                shift.all(Entry.Type.PIN).stream()
-                        .filter(pin -> signals(pin).stream().anyMatch(Signal::decides))
-                        .findFirst()
-                        .map(Entry::second);
+        Optional<Integer> evidence = shift.all(Entry.Type.PIN).stream()
+                .filter(pin -> signals(pin).stream().anyMatch(Signal::decides))
+                .findFirst()
+                .map(Entry::second);
         return repaired()
                 .filter(at -> evidence.filter(pinned -> pinned > at).isPresent())
                 .map(_ -> Move.tries(moves.stream().map(Move::outcome).toList()))
@@ -111,28 +112,24 @@ public final class Findings {
         return proofs().map(Entry::second)
                 .filter(at -> at >= shift.paged().orElse(Integer.MAX_VALUE))
                 .findFirst()
-                .filter(at -> diagnosis.isRight() && !shift.troubled(at + Shift.SETTLING).isEmpty())
-                .filter(at ->
-                        relief(at)
-                                .filter(move ->
-                                        move.deed().began() - at >= HESITATION
-                                                && shift.impact().suffered(at, move.deed().began())
-                                                        > 0)
-                                .isPresent());
+                .filter(at -> diagnosis.isRight()
+                        && !shift.troubled(at + Shift.SETTLING).isEmpty())
+                .filter(at -> relief(at)
+                        .filter(move -> move.deed().began() - at >= HESITATION
+                                && shift.impact().suffered(at, move.deed().began()) > 0)
+                        .isPresent());
     }
 
     /// The first action that helped, and wasn't done by then.
     private Optional<Move> relief(int from) {
         return moves.stream()
-                .filter(move ->
-                        move.outcome().isRelief() && move.deed().ended() + Shift.WINDOW >= from)
+                .filter(move -> move.outcome().isRelief() && move.deed().ended() + Shift.WINDOW >= from)
                 .findFirst();
     }
 
     /// When things had gone back to normal for good.
     public Optional<Integer> recovered() {
-        return Optional.of(calmSince)
-                .filter(at -> fine && at >= shift.paged().orElse(Integer.MAX_VALUE));
+        return Optional.of(calmSince).filter(at -> fine && at >= shift.paged().orElse(Integer.MAX_VALUE));
     }
 
     /// When the action that removed the cause was done.
@@ -164,11 +161,7 @@ public final class Findings {
                     : "It calmed down, but the cause is still there";
         }
         if (standing.isGuessing()) {
-            return "You fixed it, but "
-                    + standing.wasted()
-                    + " of your "
-                    + moves.size()
-                    + " actions did no good";
+            return "You fixed it, but " + standing.wasted() + " of your " + moves.size() + " actions did no good";
         }
         if (!standing.named()) {
             return diagnosis.what().right()
@@ -189,10 +182,8 @@ public final class Findings {
 
     private String hesitation(int knew) {
         int acted = relief(knew).orElseThrow().deed().began();
-        boolean idle =
-                moves.stream()
-                        .noneMatch(
-                                move -> move.deed().began() >= knew && move.deed().began() < acted);
+        boolean idle = moves.stream()
+                .noneMatch(move -> move.deed().began() >= knew && move.deed().began() < acted);
         return "You knew the cause "
                 + Phrases.duration(acted - knew)
                 + " before you "
@@ -202,11 +193,10 @@ public final class Findings {
     /// What it meant for customers.
     public String lead() {
         String summary = shift.impact().summary() + ".";
-        return knew().map(at ->
-                        summary
-                                + " For "
-                                + Phrases.number(shift.impact().suffered(at, shift.now()))
-                                + " of them, you had already pinned the evidence.")
+        return knew().map(at -> summary
+                        + " For "
+                        + Phrases.number(shift.impact().suffered(at, shift.now()))
+                        + " of them, you had already pinned the evidence.")
                 .orElse(summary);
     }
 
@@ -216,22 +206,20 @@ public final class Findings {
         if (impact.hit().isEmpty()) {
             return "No customer was affected.";
         }
-        List<Integer> bad =
-                IntStream.range(0, shift.now())
-                        .filter(at -> impact.suffered(at, at + 1) > 0)
-                        .boxed()
-                        .toList();
+        List<Integer> bad = IntStream.range(0, shift.now())
+                .filter(at -> impact.suffered(at, at + 1) > 0)
+                .boxed()
+                .toList();
         List<String> parts = new ArrayList<>();
         for (Journey journey : impact.hit()) {
             Impact.Count count = impact.of(journey, bad.getFirst(), bad.getLast() + 1);
-            parts.add(
-                    Phrases.number(count.bad())
-                            + " of "
-                            + Phrases.number(count.all())
-                            + " "
-                            + journey.plural()
-                            + " "
-                            + Phrases.fate(journey, count));
+            parts.add(Phrases.number(count.bad())
+                    + " of "
+                    + Phrases.number(count.all())
+                    + " "
+                    + journey.plural()
+                    + " "
+                    + Phrases.fate(journey, count));
         }
         return "From "
                 + shift.clock(bad.getFirst())
@@ -245,10 +233,8 @@ public final class Findings {
     /// Signals that point to the cause, and that no pin shows.
     public List<Signal> missed() {
         return shift.drill().signals().stream()
-                .filter(signal ->
-                        signal.decides()
-                                && shift.pins().stream()
-                                        .noneMatch(pin -> signals(pin).contains(signal)))
+                .filter(signal -> signal.decides()
+                        && shift.pins().stream().noneMatch(pin -> signals(pin).contains(signal)))
                 .toList();
     }
 }

@@ -18,8 +18,7 @@ import onsite.incident.drill.Tally;
 /// the shift.
 public record Impact(List<Map<Journey, Count>> seconds) {
 
-    private static final Pattern COUNT =
-            Pattern.compile("([a-z]+)=(\\d{1,5})/(\\d{1,5})/(\\d{1,5})");
+    private static final Pattern COUNT = Pattern.compile("([a-z]+)=(\\d{1,5})/(\\d{1,5})/(\\d{1,5})");
 
     /// Requests.
     public record Count(int all, int failed, int slow) {
@@ -48,11 +47,10 @@ public record Impact(List<Map<Journey, Count>> seconds) {
     public static String text(List<Second> seconds) {
         var text = new StringBuilder();
         for (Second second : seconds) {
-            text.append(
-                            Stream.of(Journey.values())
-                                    .filter(journey -> second.of(journey).all() > 0)
-                                    .map(journey -> text(journey, second.of(journey)))
-                                    .collect(Collectors.joining(",")))
+            text.append(Stream.of(Journey.values())
+                            .filter(journey -> second.of(journey).all() > 0)
+                            .map(journey -> text(journey, second.of(journey)))
+                            .collect(Collectors.joining(",")))
                     .append(';');
         }
         return text.toString();
@@ -65,24 +63,26 @@ public record Impact(List<Map<Journey, Count>> seconds) {
     /// Reads what [#text(List)] wrote.
     static Impact parse(String text) {
         String[] all = text.split(";", -1);
-        return new Impact(Stream.of(all).limit(all.length - 1L).map(Impact::second).toList());
+        return new Impact(
+                Stream.of(all).limit(all.length - 1L).map(Impact::second).toList());
     }
 
     private static Map<Journey, Count> second(String text) {
         var counts = new EnumMap<Journey, Count>(Journey.class);
         for (MatchResult found : COUNT.matcher(text).results().toList()) {
-            var count =
-                    new Count(
-                            Integer.parseInt(found.group(2)),
-                            Integer.parseInt(found.group(3)),
-                            Integer.parseInt(found.group(4)));
+            var count = new Count(
+                    Integer.parseInt(found.group(2)),
+                    Integer.parseInt(found.group(3)),
+                    Integer.parseInt(found.group(4)));
             journey(found.group(1)).ifPresent(journey -> counts.put(journey, count));
         }
         return counts;
     }
 
     public static Optional<Journey> journey(String word) {
-        return Stream.of(Journey.values()).filter(each -> each.word().equals(word)).findFirst();
+        return Stream.of(Journey.values())
+                .filter(each -> each.word().equals(word))
+                .findFirst();
     }
 
     public int length() {
@@ -109,13 +109,16 @@ public record Impact(List<Map<Journey, Count>> seconds) {
             calm--;
         }
         Count since = of(journey, calm, to);
-        boolean stopped = to - calm >= 2 && since.all() * of(journey, from, calm).percent() >= 300;
+        boolean stopped =
+                to - calm >= 2 && since.all() * of(journey, from, calm).percent() >= 300;
         return stopped ? since : of(journey, from, to);
     }
 
     /// How many customers suffered.
     public int suffered(int from, int to) {
-        return Journey.OF_CUSTOMERS.stream().mapToInt(each -> of(each, from, to).bad()).sum();
+        return Journey.OF_CUSTOMERS.stream()
+                .mapToInt(each -> of(each, from, to).bad())
+                .sum();
     }
 
     /// The journeys in which a customer suffered, the worst first.
@@ -130,10 +133,7 @@ public record Impact(List<Map<Journey, Count>> seconds) {
     public String summary() {
         List<String> parts = new ArrayList<>();
         for (Journey journey : hit()) {
-            parts.add(
-                    Phrases.number(of(journey).bad())
-                            + " "
-                            + Phrases.harm(journey, of(journey), parts.isEmpty()));
+            parts.add(Phrases.number(of(journey).bad()) + " " + Phrases.harm(journey, of(journey), parts.isEmpty()));
         }
         return parts.isEmpty() ? "No customer was affected" : Phrases.all(parts);
     }

@@ -39,10 +39,7 @@ final class Measures {
         int from = deeds.get(index).ended() + Shift.SETTLING;
         int to = Math.min(from + window, next(index));
         return Optional.of(impact.of(shift.watched(), from, to))
-                .filter(count ->
-                        count.all() > 0
-                                && to - from
-                                        >= Math.max(MEASURED_SECONDS_MIN, drill.periodSeconds()));
+                .filter(count -> count.all() > 0 && to - from >= Math.max(MEASURED_SECONDS_MIN, drill.periodSeconds()));
     }
 
     Impact.Count before(int index, Journey journey) {

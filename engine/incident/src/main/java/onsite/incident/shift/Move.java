@@ -42,29 +42,26 @@ public record Move(
 
     /// How many actions it took to remove the cause; 0 if none did.
     static int tries(List<Outcome> outcomes) {
-        return (int)
-                outcomes.stream()
-                        .limit(outcomes.indexOf(Outcome.FIXED) + 1L)
-                        .filter(it -> it != Outcome.TIDIED)
-                        .count();
+        return (int) outcomes.stream()
+                .limit(outcomes.indexOf(Outcome.FIXED) + 1L)
+                .filter(it -> it != Outcome.TIDIED)
+                .count();
     }
 
     /// Whether an action takes back one of the earlier ones.
     static boolean undoes(Action action, List<Action> earlier) {
-        Optional<Verb> opposite =
-                switch (action.verb()) {
-                    case SWITCH_ON -> Optional.of(Verb.SWITCH_OFF);
-                    case SWITCH_OFF -> Optional.of(Verb.SWITCH_ON);
-                    case PUT_BACK -> Optional.of(Verb.TAKE_OUT);
-                    case STOP_LIMITING -> Optional.of(Verb.LIMIT);
-                    case DEPLOY -> Optional.of(Verb.ROLL_BACK);
-                    case SET -> Optional.of(Verb.SET);
-                    default -> Optional.empty();
-                };
+        Optional<Verb> opposite = switch (action.verb()) {
+            case SWITCH_ON -> Optional.of(Verb.SWITCH_OFF);
+            case SWITCH_OFF -> Optional.of(Verb.SWITCH_ON);
+            case PUT_BACK -> Optional.of(Verb.TAKE_OUT);
+            case STOP_LIMITING -> Optional.of(Verb.LIMIT);
+            case DEPLOY -> Optional.of(Verb.ROLL_BACK);
+            case SET -> Optional.of(Verb.SET);
+            default -> Optional.empty();
+        };
         return earlier.stream()
-                .anyMatch(each ->
-                        opposite.equals(Optional.of(each.verb()))
-                                && each.target().equals(action.target()));
+                .anyMatch(each -> opposite.equals(Optional.of(each.verb()))
+                        && each.target().equals(action.target()));
     }
 
     /// The damage that no failed request shows.

@@ -66,7 +66,8 @@ final class Moves {
     private boolean followsRelief(int index) {
         return IntStream.range(0, index)
                 .filter(at -> fixes(at) || isRecommended(at))
-                .anyMatch(at -> deeds.get(at).ended() + Shift.SETTLING > deeds.get(index).began());
+                .anyMatch(at -> deeds.get(at).ended() + Shift.SETTLING
+                        > deeds.get(index).began());
     }
 
     private Move move(int index) {
@@ -85,13 +86,9 @@ final class Moves {
     }
 
     private Move fixing(int index, Optional<Remedy> remedy) {
-        boolean stayed =
-                IntStream.rangeClosed(index + 1, actions.size()).allMatch(this::wasFixedBefore);
+        boolean stayed = IntStream.rangeClosed(index + 1, actions.size()).allMatch(this::wasFixedBefore);
         if (fixed && stayed) {
-            return measured(
-                    index,
-                    Move.Outcome.FIXED,
-                    "That removed the cause." + says(remedy, Effect.FIXES));
+            return measured(index, Move.Outcome.FIXED, "That removed the cause." + says(remedy, Effect.FIXES));
         }
         return measured(
                 index,
@@ -105,18 +102,14 @@ final class Moves {
         Impact.Count before = measures.before(index, shift.watched());
         Optional<Impact.Count> after = measures.after(index);
         boolean hurting = before.bad() >= 2;
-        boolean better =
-                hurting && after.filter(it -> 2 * it.percent() < before.percent()).isPresent();
+        boolean better = hurting
+                && after.filter(it -> 2 * it.percent() < before.percent()).isPresent();
         boolean gone = wasFixedBefore(index);
         Optional<Remedy> known = remedy.filter(_ -> !gone);
         Action action = actions.get(index);
         // Some repairs take two steps, such as a rollback and then a restart or a refund.
-        boolean completes =
-                gone && hurting && (action.verb() == Verb.RESTART || action.verb() == Verb.RUN);
-        boolean own =
-                gone
-                        ? (completes || recommended) && !followsRelief(index)
-                        : recommended || !followsRelief(index);
+        boolean completes = gone && hurting && (action.verb() == Verb.RESTART || action.verb() == Verb.RUN);
+        boolean own = gone ? (completes || recommended) && !followsRelief(index) : recommended || !followsRelief(index);
         if (better && own && !known.map(Remedy::effect).equals(Optional.of(Effect.NOTHING))) {
             return improving(index, known);
         }
@@ -125,18 +118,14 @@ final class Moves {
                 && after.isPresent()
                 && measures.dipped(index, before)) {
             return measured(
-                    index,
-                    Move.Outcome.RETURNED,
-                    "It only helped for a few seconds." + says(known, Effect.RETURNS));
+                    index, Move.Outcome.RETURNED, "It only helped for a few seconds." + says(known, Effect.RETURNS));
         }
         if (Move.undoes(action, actions.subList(0, index))) {
             return measured(index, Move.Outcome.TIDIED, "That revised an earlier action.");
         }
         if (recommended || completes || isBetweenOutAndBack(index)) {
             return measured(
-                    index,
-                    Move.Outcome.TIDIED,
-                    better && !own ? "Your earlier action was still taking effect." : "");
+                    index, Move.Outcome.TIDIED, better && !own ? "Your earlier action was still taking effect." : "");
         }
         return measured(index, Move.Outcome.NOTHING, useless(index, hurting, better, known));
     }
@@ -160,35 +149,26 @@ final class Moves {
     private boolean isBetweenOutAndBack(int index) {
         Action action = actions.get(index);
         return action.verb() == Verb.TAKE_OUT
-                && actions.subList(index, actions.size())
-                        .contains(new Action(Verb.PUT_BACK, action.target()));
+                && actions.subList(index, actions.size()).contains(new Action(Verb.PUT_BACK, action.target()));
     }
 
     private Move improving(int index, Optional<Remedy> known) {
         int from = deeds.get(index).ended() + Shift.SETTLING;
         int percent = measures.before(index, shift.watched()).percent();
-        Optional<Integer> back =
-                IntStream.rangeClosed(from + Shift.WINDOW, measures.next(index))
-                        .filter(end -> shift.isTroubled(shift.watched(), end))
-                        .filter(end ->
-                                2
-                                                * impact.of(
-                                                                shift.watched(),
-                                                                end - measures.window(),
-                                                                end)
-                                                        .percent()
-                                        >= percent)
-                        .boxed()
-                        .findFirst();
+        Optional<Integer> back = IntStream.rangeClosed(from + Shift.WINDOW, measures.next(index))
+                .filter(end -> shift.isTroubled(shift.watched(), end))
+                .filter(end -> 2
+                                * impact.of(shift.watched(), end - measures.window(), end)
+                                        .percent()
+                        >= percent)
+                .boxed()
+                .findFirst();
         if (back.isPresent()) {
             int lasted = back.get() - Shift.WINDOW / 2 - deeds.get(index).ended();
             return measured(
                     index,
                     Move.Outcome.RETURNED,
-                    "It helped for about "
-                            + Phrases.duration(lasted)
-                            + "."
-                            + says(known, Effect.RETURNS));
+                    "It helped for about " + Phrases.duration(lasted) + "." + says(known, Effect.RETURNS));
         }
         boolean buysTime = known.filter(it -> it.effect() == Effect.RETURNS).isPresent();
         return measured(
@@ -205,45 +185,33 @@ final class Moves {
         if (!expected && !RISKY.contains(deed.action().verb())) {
             return Optional.empty();
         }
-        int to =
-                Math.max(
-                        deed.ended() + 1,
-                        Math.min(deed.ended() + Shift.SETTLING, measures.next(index)));
+        int to = Math.max(deed.ended() + 1, Math.min(deed.ended() + Shift.SETTLING, measures.next(index)));
         for (Journey journey : Journey.OF_CUSTOMERS) {
             Impact.Count during = impact.of(journey, deed.began(), to);
             Impact.Count before = measures.before(index, journey);
             // What the fault has already done once, it can do again.
-            int usual =
-                    journey == shift.watched() && !expected && !wasFixedBefore(index)
-                            ? measures.worst(journey, deed.began())
-                            : before.percent();
-            boolean proven =
-                    journey == shift.watched()
-                            && remedy.isPresent()
-                            && !expected
-                            && !wasFixedBefore(index);
-            if (!proven
-                    && during.bad() >= 3
-                    && during.percent() >= usual + (expected ? WORSE_AS_EXPECTED : WORSE)) {
+            int usual = journey == shift.watched() && !expected && !wasFixedBefore(index)
+                    ? measures.worst(journey, deed.began())
+                    : before.percent();
+            boolean proven = journey == shift.watched() && remedy.isPresent() && !expected && !wasFixedBefore(index);
+            if (!proven && during.bad() >= 3 && during.percent() >= usual + (expected ? WORSE_AS_EXPECTED : WORSE)) {
                 String note = "It made things worse: " + Phrases.share(journey, during) + ".";
-                return Optional.of(
-                        new Move(
-                                deed,
-                                Move.Outcome.HARMED,
-                                journey,
-                                percent(before),
-                                percent(during),
-                                note
-                                        + says(
-                                                remedy.filter(_ -> !wasFixedBefore(index)),
-                                                Effect.HURTS)));
+                return Optional.of(new Move(
+                        deed,
+                        Move.Outcome.HARMED,
+                        journey,
+                        percent(before),
+                        percent(during),
+                        note + says(remedy.filter(_ -> !wasFixedBefore(index)), Effect.HURTS)));
             }
         }
         return Optional.empty();
     }
 
     private static String says(Optional<Remedy> remedy, Effect effect) {
-        return remedy.filter(it -> it.effect() == effect).map(it -> " " + it.says()).orElse("");
+        return remedy.filter(it -> it.effect() == effect)
+                .map(it -> " " + it.says())
+                .orElse("");
     }
 
     private static Optional<Integer> percent(Impact.Count count) {
@@ -268,9 +236,7 @@ final class Moves {
             Impact.Count during = impact.of(journey, deed.began(), deed.ended());
             Impact.Count before = measures.before(index, journey);
             boolean rose = before.all() > 0 && during.percent() >= before.percent() + WORSE;
-            if (during.bad() >= 3
-                    && RISKY.contains(deed.action().verb())
-                    && (rose || fixes(index))) {
+            if (during.bad() >= 3 && RISKY.contains(deed.action().verb()) && (rose || fixes(index))) {
                 text.append(" While it ran, ")
                         .append(Phrases.share(journey, during))
                         .append(rose ? ", up from " + before.percent() + "% just before." : ".");

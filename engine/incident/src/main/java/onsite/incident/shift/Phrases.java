@@ -25,9 +25,7 @@ public final class Phrases {
 
     static String all(List<String> parts) {
         int last = parts.size() - 1;
-        return last == 0
-                ? parts.getFirst()
-                : String.join(", ", parts.subList(0, last)) + " and " + parts.getLast();
+        return last == 0 ? parts.getFirst() : String.join(", ", parts.subList(0, last)) + " and " + parts.getLast();
     }
 
     /// What follows the number of those who suffered, such as `customers couldn't pay`.
@@ -36,28 +34,16 @@ public final class Phrases {
     public static String harm(Journey journey, Impact.Count count, boolean noun) {
         boolean one = count.bad() == 1;
         String failed = one ? journey.harm().replaceFirst("^were", "was") : journey.harm();
-        String waited =
-                journey == Journey.BUY
-                        ? "waited too long to pay"
-                        : journey == Journey.BROWSE
-                                ? "waited too long for a page"
-                                : "waited too long";
-        String harm =
-                count.slow() == 0
-                        ? failed
-                        : count.failed() == 0 ? waited : failed + " or waited too long";
+        String waited = journey == Journey.BUY
+                ? "waited too long to pay"
+                : journey == Journey.BROWSE ? "waited too long for a page" : "waited too long";
+        String harm = count.slow() == 0 ? failed : count.failed() == 0 ? waited : failed + " or waited too long";
         return (!noun ? "" : one ? "customer " : "customers ") + harm;
     }
 
     /// Such as `12 of 27 page views failed`.
     static String share(Journey journey, Impact.Count count) {
-        return count.bad()
-                + " of "
-                + count.all()
-                + " "
-                + journey.plural()
-                + " "
-                + fate(journey, count);
+        return count.bad() + " of " + count.all() + " " + journey.plural() + " " + fate(journey, count);
     }
 
     /// Such as `failed`.
@@ -66,9 +52,7 @@ public final class Phrases {
             case STATEMENT -> "were too high";
             case CONFIRMATION -> count.bad() == 0 ? "were late" : "didn't arrive in time";
             case BROWSE, BUY, CHECK ->
-                    count.slow() == 0
-                            ? "failed"
-                            : count.failed() == 0 ? "were slow" : "failed or were slow";
+                count.slow() == 0 ? "failed" : count.failed() == 0 ? "were slow" : "failed or were slow";
         };
     }
 

@@ -31,8 +31,7 @@ public final class Shift {
 
     private static final int LAST_MINUTE = 60;
     private static final int TROUBLE_PERCENT = 10;
-    private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
     /// An action that the shop carried out.
     public record Deed(Action action, int began, int ended) {}
@@ -44,11 +43,7 @@ public final class Shift {
     public Shift(Drill drill, List<Entry> entries) {
         this.drill = drill;
         this.entries = List.copyOf(entries);
-        impact =
-                Impact.parse(
-                        all(Entry.Type.SECONDS).stream()
-                                .map(Entry::text)
-                                .collect(Collectors.joining()));
+        impact = Impact.parse(all(Entry.Type.SECONDS).stream().map(Entry::text).collect(Collectors.joining()));
     }
 
     public Drill drill() {
@@ -76,10 +71,9 @@ public final class Shift {
     }
 
     public LocalTime time(int second) {
-        int start =
-                last(Entry.Type.READY)
-                        .flatMap(ready -> ready.number("clock"))
-                        .orElse(drill.scenario().clock().toSecondOfDay());
+        int start = last(Entry.Type.READY)
+                .flatMap(ready -> ready.number("clock"))
+                .orElse(drill.scenario().clock().toSecondOfDay());
         return LocalTime.MIDNIGHT.plusSeconds((long) start + second);
     }
 
@@ -106,22 +100,15 @@ public final class Shift {
     public Optional<Integer> acknowledged() {
         return entries.stream()
                 .dropWhile(entry -> entry.type() != Entry.Type.PAGE)
-                .filter(entry ->
-                        Set.of(
-                                        Entry.Type.ACKNOWLEDGE,
-                                        Entry.Type.ACTION,
-                                        Entry.Type.TELL,
-                                        Entry.Type.OVER)
-                                .contains(entry.type()))
+                .filter(entry -> Set.of(Entry.Type.ACKNOWLEDGE, Entry.Type.ACTION, Entry.Type.TELL, Entry.Type.OVER)
+                        .contains(entry.type()))
                 .findFirst()
                 .map(Entry::second);
     }
 
     public Optional<Entry.Ending> ending() {
         return last(Entry.Type.END)
-                .map(end ->
-                        Identified.of(Entry.Ending.class, end.get("why"))
-                                .orElse(Entry.Ending.INTERRUPTED));
+                .map(end -> Identified.of(Entry.Ending.class, end.get("why")).orElse(Entry.Ending.INTERRUPTED));
     }
 
     public List<Deed> deeds() {
@@ -132,9 +119,7 @@ public final class Shift {
                 begun = Optional.of(entry);
             } else if (entry.type() == Entry.Type.DONE && begun.isPresent()) {
                 int began = begun.get().second();
-                begun.get()
-                        .action()
-                        .ifPresent(action -> deeds.add(new Deed(action, began, entry.second())));
+                begun.get().action().ifPresent(action -> deeds.add(new Deed(action, began, entry.second())));
             }
         }
         return deeds;
@@ -182,7 +167,9 @@ public final class Shift {
         return journey == watched()
                 ? count.bad() >= 2
                         && count.percent()
-                                >= Math.min(TROUBLE_PERCENT, drill.scenario().alert().percent())
+                                >= Math.min(
+                                        TROUBLE_PERCENT,
+                                        drill.scenario().alert().percent())
                 : count.bad() >= 3 && count.percent() >= TROUBLE_PERCENT;
     }
 
@@ -200,10 +187,9 @@ public final class Shift {
             List<Journey> troubled = troubled(end);
             if (!troubled.isEmpty()) {
                 return IntStream.range(end - WINDOW, end)
-                                .filter(at ->
-                                        troubled.stream()
-                                                .anyMatch(
-                                                        it -> impact.of(it, at, at + 1).bad() > 0))
+                                .filter(at -> troubled.stream()
+                                        .anyMatch(
+                                                it -> impact.of(it, at, at + 1).bad() > 0))
                                 .max()
                                 .orElseThrow()
                         + 1;
@@ -228,15 +214,9 @@ public final class Shift {
     /// Such as `In the last 10 seconds, 12 of 60 checkouts failed`.
     public String recently(Journey journey) {
         Impact.Count count = impact.of(journey, now() - WINDOW, now());
-        String what =
-                count.bad() == 0
-                        ? "no " + journey.plural()
-                        : count.bad() + " of " + count.all() + " " + journey.plural();
-        return "In the last "
-                + Math.min(WINDOW, now())
-                + " seconds, "
-                + what
-                + " "
-                + Phrases.fate(journey, count);
+        String what = count.bad() == 0
+                ? "no " + journey.plural()
+                : count.bad() + " of " + count.all() + " " + journey.plural();
+        return "In the last " + Math.min(WINDOW, now()) + " seconds, " + what + " " + Phrases.fate(journey, count);
     }
 }

@@ -11,14 +11,7 @@ package onsite.incident.shift;
 /// @param slow whether customers waited for minutes after the candidate had the evidence
 /// @param blind if the evidence came only after the fix: the tries up to and including the fix
 public record Standing(
-        boolean fine,
-        boolean fixed,
-        boolean named,
-        boolean proven,
-        int harmful,
-        int wasted,
-        boolean slow,
-        int blind) {
+        boolean fine, boolean fixed, boolean named, boolean proven, int harmful, int wasted, boolean slow, int blind) {
 
     /// With this many wasted actions, finding the right one was trial and error.
     static final int GUESSING = 3;
@@ -74,9 +67,7 @@ public record Standing(
             return done + ", but " + wasted + " of your actions did no lasting good.";
         }
         return done
-                + (blind > 1
-                        ? ", but it took " + blind + " tries."
-                        : blind == 0 ? ", with evidence." : ".")
+                + (blind > 1 ? ", but it took " + blind + " tries." : blind == 0 ? ", with evidence." : ".")
                 + (wasted == 1 ? " One of your actions did no lasting good." : "");
     }
 }

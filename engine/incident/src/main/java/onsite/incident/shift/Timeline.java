@@ -34,40 +34,22 @@ public final class Timeline {
     private List<Step> steps() {
         List<Step> steps = new ArrayList<>();
         for (Entry page : shift.all(Entry.Type.PAGE)) {
-            steps.add(
-                    step(
-                            page,
-                            steps.isEmpty() ? "The pager rang" : "The pager rang again",
-                            page.text()));
+            steps.add(step(page, steps.isEmpty() ? "The pager rang" : "The pager rang again", page.text()));
         }
-        shift.pins()
-                .forEach(pin ->
-                        steps.add(step(pin, "You pinned “" + pin.text() + "”", pinned(pin))));
+        shift.pins().forEach(pin -> steps.add(step(pin, "You pinned “" + pin.text() + "”", pinned(pin))));
         shift.all(Entry.Type.TELL)
-                .forEach(tell ->
-                        steps.add(
-                                step(
-                                        tell,
-                                        "You told customers: “" + tell.text() + "”",
-                                        (truth(tell) + " " + promise(tell)).strip())));
-        shift.all(Entry.Type.NOTE)
-                .forEach(note -> steps.add(step(note, "You noted: “" + note.text() + "”", "")));
-        shift.all(Entry.Type.OVER)
-                .forEach(over -> steps.add(step(over, "You said it was over", "")));
+                .forEach(tell -> steps.add(step(
+                        tell,
+                        "You told customers: “" + tell.text() + "”",
+                        (truth(tell) + " " + promise(tell)).strip())));
+        shift.all(Entry.Type.NOTE).forEach(note -> steps.add(step(note, "You noted: “" + note.text() + "”", "")));
+        shift.all(Entry.Type.OVER).forEach(over -> steps.add(step(over, "You said it was over", "")));
         shift.all(Entry.Type.NOT_OVER)
                 .forEach(not ->
-                        steps.add(
-                                step(
-                                        not,
-                                        "It wasn't over",
-                                        not.text().replaceFirst("^It isn't over\\. ", ""))));
+                        steps.add(step(not, "It wasn't over", not.text().replaceFirst("^It isn't over\\. ", ""))));
         for (Move move : findings.moves()) {
-            steps.add(
-                    new Step(
-                            move.deed().began(),
-                            "You " + Phrases.past(move.deed().action()),
-                            move.note(),
-                            Optional.of(move)));
+            steps.add(new Step(
+                    move.deed().began(), "You " + Phrases.past(move.deed().action()), move.note(), Optional.of(move)));
         }
         steps.sort(Comparator.comparingInt(Step::second));
         return steps;
@@ -88,17 +70,12 @@ public final class Timeline {
         Optional<Integer> first = pin.number("first");
         return "That points to the cause."
                 + first.or(() -> pin.number("visible"))
-                        .filter(at ->
-                                at > Shift.WINDOW
-                                        && at + Shift.WINDOW < Math.min(paged, pin.second()))
-                        .map(at ->
-                                (first.isPresent()
-                                                ? " It first showed at "
-                                                : " It was plain to see by ")
-                                        + shift.clock(at)
-                                        + ", "
-                                        + Phrases.duration(paged - at)
-                                        + " before the page.")
+                        .filter(at -> at > Shift.WINDOW && at + Shift.WINDOW < Math.min(paged, pin.second()))
+                        .map(at -> (first.isPresent() ? " It first showed at " : " It was plain to see by ")
+                                + shift.clock(at)
+                                + ", "
+                                + Phrases.duration(paged - at)
+                                + " before the page.")
                         .orElse("");
     }
 
@@ -108,48 +85,30 @@ public final class Timeline {
             return "";
         }
         int at = tell.second();
-        List<Journey> named =
-                tell.words("about").stream()
-                        .flatMap(word -> Impact.journey(word).stream())
-                        .toList();
-        List<String> invented =
-                named.stream()
-                        .filter(journey -> shift.impact().of(journey, at - RECENT, at).bad() == 0)
-                        .map(Journey::plural)
-                        .toList();
-        List<String> omitted =
-                shift.troubled(at).stream()
-                        .filter(journey ->
-                                journey != Journey.CHECK
-                                        && !named.contains(journey)
-                                        && shift.impact().of(journey, at - Shift.SETTLING, at).bad()
-                                                > 0)
-                        .map(Journey::plural)
-                        .toList();
-        String wrong =
-                (invented.isEmpty()
-                                ? ""
-                                : "Nothing was wrong with "
-                                        + Phrases.all(invented)
-                                        + " at that time. ")
-                        + (omitted.isEmpty()
-                                ? ""
-                                : "You left out "
-                                        + Phrases.all(omitted)
-                                        + ", which were affected.");
+        List<Journey> named = tell.words("about").stream()
+                .flatMap(word -> Impact.journey(word).stream())
+                .toList();
+        List<String> invented = named.stream()
+                .filter(journey -> shift.impact().of(journey, at - RECENT, at).bad() == 0)
+                .map(Journey::plural)
+                .toList();
+        List<String> omitted = shift.troubled(at).stream()
+                .filter(journey -> journey != Journey.CHECK
+                        && !named.contains(journey)
+                        && shift.impact().of(journey, at - Shift.SETTLING, at).bad() > 0)
+                .map(Journey::plural)
+                .toList();
+        String wrong = (invented.isEmpty() ? "" : "Nothing was wrong with " + Phrases.all(invented) + " at that time. ")
+                + (omitted.isEmpty() ? "" : "You left out " + Phrases.all(omitted) + ", which were affected.");
         return !wrong.isEmpty()
                 ? wrong.strip()
-                : named.isEmpty()
-                        ? "Customers were fine at that time."
-                        : "You named what was affected.";
+                : named.isEmpty() ? "Customers were fine at that time." : "You named what was affected.";
     }
 
     private String promise(Entry tell) {
         Optional<Integer> due = due(tell);
         if (due.isEmpty()) {
-            return shift.troubled(tell.second()).isEmpty()
-                    ? ""
-                    : "You didn't say when they'd hear more.";
+            return shift.troubled(tell.second()).isEmpty() ? "" : "You didn't say when they'd hear more.";
         }
         String promised = "You promised an update by " + shift.minute(due.get());
         if (shift.all(Entry.Type.TELL).stream()

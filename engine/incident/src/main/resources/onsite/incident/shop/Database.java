@@ -64,8 +64,7 @@ final class Database {
         try {
             while (used >= size()) {
                 if (end - System.nanoTime() <= 0) {
-                    throw new SQLException(
-                            "No connection is available after " + WAIT_MILLIS + " ms");
+                    throw new SQLException("No connection is available after " + WAIT_MILLIS + " ms");
                 }
                 TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
             }
@@ -117,8 +116,7 @@ final class Database {
         Map<String, String> one(String sql, Object... values) throws SQLException {
             var rows = run(sql, values);
             if (rows.size() != 1) {
-                throw new SQLException(
-                        "Expected one row, but found " + (rows.isEmpty() ? "none" : rows.size()));
+                throw new SQLException("Expected one row, but found " + (rows.isEmpty() ? "none" : rows.size()));
             }
             return rows.getFirst();
         }

@@ -11,47 +11,37 @@ import org.junit.jupiter.api.Test;
 class AssessmentTest {
 
     /// @param missed checkouts in each run, of 380
-    private static Assessment assess(
-            Study study, List<Integer> answer, boolean disturbed, int... missed) {
+    private static Assessment assess(Study study, List<Integer> answer, boolean disturbed, int... missed) {
         List<Study.Setup> setups = study.checks(answer);
         return Assessment.of(
                 study,
                 answer,
                 IntStream.range(0, missed.length)
-                        .mapToObj(i ->
-                                new Measurement(
-                                        setups.get(i),
-                                        380,
-                                        0,
-                                        missed[i],
-                                        210,
-                                        400,
-                                        new Measurement.Gauges(0, 0, 0),
-                                        (int)
-                                                (Measurement.SECONDS
-                                                        * study.capacity(setups.get(i))
-                                                        * (disturbed ? 0.6 : 0.95))))
+                        .mapToObj(i -> new Measurement(
+                                setups.get(i), 380, 0, missed[i], 210, 400, new Measurement.Gauges(0, 0, 0), (int)
+                                        (Measurement.SECONDS
+                                                * study.capacity(setups.get(i))
+                                                * (disturbed ? 0.6 : 0.95))))
                         .toList());
     }
 
     @Test
     void theHighestLoadHasToHoldAndAQuarterMoreMustNot() {
         Study study = Study.HOW_MANY_CUSTOMERS;
-        assertThat(assess(study, List.of(18, 13), false, 3, 200).level())
-                .contains(Standing.Level.GOOD);
-        assertThat(assess(study, List.of(18, 30), false, 0, 200).level())
-                .contains(Standing.Level.HARD);
-        assertThat(assess(study, List.of(10, 2), false, 0, 0).level())
-                .contains(Standing.Level.AGAIN);
-        assertThat(assess(study, List.of(22, 15), false, 4, 200).level())
-                .contains(Standing.Level.AGAIN);
+        assertThat(assess(study, List.of(18, 13), false, 3, 200).level()).contains(Standing.Level.GOOD);
+        assertThat(assess(study, List.of(18, 30), false, 0, 200).level()).contains(Standing.Level.HARD);
+        assertThat(assess(study, List.of(10, 2), false, 0, 0).level()).contains(Standing.Level.AGAIN);
+        assertThat(assess(study, List.of(22, 15), false, 4, 200).level()).contains(Standing.Level.AGAIN);
     }
 
     @Test
     void aBusyComputerOrAMissingRunDecidesNothing() {
-        assertThat(assess(Study.HOW_MANY_CUSTOMERS, List.of(10, 2), true, 0, 50).level()).isEmpty();
-        assertThat(assess(Study.SMALLEST_POOL, List.of(4), true, 285, 275).level()).isEmpty();
-        assertThat(assess(Study.THIRD_SERVER, List.of(15, 20, 20), true, 90, 90, 90).level())
+        assertThat(assess(Study.HOW_MANY_CUSTOMERS, List.of(10, 2), true, 0, 50).level())
+                .isEmpty();
+        assertThat(assess(Study.SMALLEST_POOL, List.of(4), true, 285, 275).level())
+                .isEmpty();
+        assertThat(assess(Study.THIRD_SERVER, List.of(15, 20, 20), true, 90, 90, 90)
+                        .level())
                 .isEmpty();
         assertThat(assess(Study.SMALLEST_POOL, List.of(4), false, 0).level()).isEmpty();
     }
@@ -60,21 +50,25 @@ class AssessmentTest {
     void aPoolIsOnlyTheSmallestIfOneConnectionLessFails() {
         assertThat(assess(Study.SMALLEST_POOL, List.of(4), false, 0, 90).level())
                 .contains(Standing.Level.GOOD);
-        assertThat(assess(Study.SMALLEST_POOL, List.of(9), false, 0, 0).level())
-                .contains(Standing.Level.HARD);
+        assertThat(assess(Study.SMALLEST_POOL, List.of(9), false, 0, 0).level()).contains(Standing.Level.HARD);
         assertThat(assess(Study.SMALLEST_POOL, List.of(2), false, 90, 300).level())
                 .contains(Standing.Level.AGAIN);
     }
 
     @Test
     void predictionsAreComparedWithWhatWasCompleted() {
-        assertThat(assess(Study.THIRD_SERVER, List.of(15, 20, 30), false, 0, 0, 0).headline())
+        assertThat(assess(Study.THIRD_SERVER, List.of(15, 20, 30), false, 0, 0, 0)
+                        .headline())
                 .isEqualTo("2 of your 3 predictions were close");
     }
 
     @Test
     void thePoolExercisesReleaseStillFitsTheShop() {
-        assertThat(Study.SMALLEST_POOL.scenario().releases().source(Service.ORDERS, 42).toString())
+        assertThat(Study.SMALLEST_POOL
+                        .scenario()
+                        .releases()
+                        .source(Service.ORDERS, 42)
+                        .toString())
                 .contains("database.with(_ -> payments.post(");
     }
 }

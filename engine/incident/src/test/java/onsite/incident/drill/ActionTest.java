@@ -12,21 +12,19 @@ class ActionTest {
     @Test
     void everyActionOfTheMenuCanBeReadFromItsWords() {
         for (Verb verb : Verb.values()) {
-            List<String> targets =
-                    switch (verb.target()) {
-                        case NONE -> List.of("");
-                        case SERVER -> List.of("orders-2");
-                        case CLIENT -> List.of("203.0.113.77");
-                        case PATH -> List.of("/categories/3");
-                        case SQL -> List.of("UPDATE t SET a = 'Two  Words'");
-                        default -> verb.target().choices();
-                    };
+            List<String> targets = switch (verb.target()) {
+                case NONE -> List.of("");
+                case SERVER -> List.of("orders-2");
+                case CLIENT -> List.of("203.0.113.77");
+                case PATH -> List.of("/categories/3");
+                case SQL -> List.of("UPDATE t SET a = 'Two  Words'");
+                default -> verb.target().choices();
+            };
             for (String target : targets) {
-                int value =
-                        verb == Verb.SET
-                                ? Words.parse(Setting.class, target.split(" ", -1)[0], "setting")
-                                        .most()
-                                : 0;
+                int value = verb == Verb.SET
+                        ? Words.parse(Setting.class, target.split(" ", -1)[0], "setting")
+                                .most()
+                        : 0;
                 var action = new Action(verb, target, value);
                 assertThat(Action.parse(action.words())).isEqualTo(action);
             }
@@ -35,15 +33,14 @@ class ActionTest {
 
     @Test
     void everydayWordingIsUnderstood() {
-        assertThat(
-                        Stream.of(
-                                        " Rollback  Orders",
-                                        "take orders 2 out",
-                                        "switch recently viewed off in catalog",
-                                        "stop report",
-                                        "set oldest key in payments to 6",
-                                        "set timeout of orders to 900ms")
-                                .map(typed -> Action.parse(typed).words()))
+        assertThat(Stream.of(
+                                " Rollback  Orders",
+                                "take orders 2 out",
+                                "switch recently viewed off in catalog",
+                                "stop report",
+                                "set oldest key in payments to 6",
+                                "set timeout of orders to 900ms")
+                        .map(typed -> Action.parse(typed).words()))
                 .containsExactly(
                         "roll back orders",
                         "take out orders-2",
@@ -65,10 +62,9 @@ class ActionTest {
                         "set threads of orders to many", "a whole number",
                         "limit everybody", "by its address",
                         "run", "one SQL statement")
-                .forEach((typed, sentence) ->
-                        assertThatThrownBy(() -> Action.parse(typed))
-                                .isInstanceOf(IllegalArgumentException.class)
-                                .hasMessageContaining(sentence));
+                .forEach((typed, sentence) -> assertThatThrownBy(() -> Action.parse(typed))
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining(sentence));
     }
 
     @Test

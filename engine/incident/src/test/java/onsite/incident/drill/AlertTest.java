@@ -17,33 +17,24 @@ class AlertTest {
         assertThat(ALERT.pages(TestDrills.checkouts(20, 0, 2, 10))).isEmpty();
         assertThat(ALERT.pages(TestDrills.checkouts(20, 0, 9, 10)))
                 .containsExactly(
-                        new Alert.Page(
-                                23,
-                                "In the last 10 seconds, 30% of checkouts failed.",
-                                Optional.empty()));
+                        new Alert.Page(23, "In the last 10 seconds, 30% of checkouts failed.", Optional.empty()));
     }
 
     @Test
     void itRingsAgainOnlyAfterItWasOver() {
         assertThat(ALERT.pages(TestDrills.checkouts(10, 10, 20, 2, 10, 10))).hasSize(1);
-        assertThat(
-                        ALERT.pages(TestDrills.checkouts(10, 10, 20, 0, 10, 10)).stream()
-                                .map(Alert.Page::over))
+        assertThat(ALERT.pages(TestDrills.checkouts(10, 10, 20, 0, 10, 10)).stream()
+                        .map(Alert.Page::over))
                 .containsExactly(Optional.of(19), Optional.empty());
     }
 
     @Test
     void slowAnswersCountAndSilenceDoesNotEndIt() {
         var shift = new ArrayList<Second>();
-        shift.add(
-                new Second(
-                        0, Map.of(Journey.BUY, new Tally(List.of(2_001, 2_500, 2_000), Map.of()))));
+        shift.add(new Second(0, Map.of(Journey.BUY, new Tally(List.of(2_001, 2_500, 2_000), Map.of()))));
         IntStream.range(1, 30).forEach(at -> shift.add(new Second(at, Map.of())));
         assertThat(ALERT.pages(shift))
-                .containsExactly(
-                        new Alert.Page(
-                                1,
-                                "In the last 10 seconds, 67% of checkouts took over 2 seconds.",
-                                Optional.empty()));
+                .containsExactly(new Alert.Page(
+                        1, "In the last 10 seconds, 67% of checkouts took over 2 seconds.", Optional.empty()));
     }
 }

@@ -42,17 +42,14 @@ class DrillsTest {
     @Test
     void aMistakeIsReportedAtItsLineWithTheWayOut(@TempDir Path root) throws IOException {
         assertThat(mistake(root, "do: restart orders", "do: restart order"))
-                .isEqualTo(
-                        "- do: restart order ← There is no service "
-                                + Wording.quoted("order")
-                                + ": use catalog, orders, payments or mailer");
-        assertThat(mistake(root, "referred: 8%", "referred: 8"))
-                .contains("New York", "from 0% to 50%");
+                .isEqualTo("- do: restart order ← There is no service "
+                        + Wording.quoted("order")
+                        + ": use catalog, orders, payments or mailer");
+        assertThat(mistake(root, "referred: 8%", "referred: 8")).contains("New York", "from 0% to 50%");
         assertThat(mistake(root, "since: orders 42", "since: orders 43"))
                 .startsWith("since: orders 43")
                 .contains("did you mean orders 42");
-        assertThat(mistake(root, "effect: fixes", "effect: helps"))
-                .contains("nothing removes the cause");
+        assertThat(mistake(root, "effect: fixes", "effect: helps")).contains("nothing removes the cause");
         assertThat(mistake(root, "    when: {change: orders 42}\n", ""))
                 .startsWith("- id: release")
                 .contains("nobody could pin");
@@ -79,41 +76,38 @@ class DrillsTest {
         Drill drill = TestDrills.drill("catalog-slow");
         assertThat(drill.isFixedBy(actions("run create index x on reviews(product, stars);")))
                 .isTrue();
-        assertThat(drill.isFixedBy(actions("run create index x on reviews(stars)"))).isFalse();
+        assertThat(drill.isFixedBy(actions("run create index x on reviews(stars)")))
+                .isFalse();
         assertThat(drill.isFixedBy(actions("switch off ratings"))).isFalse();
     }
 
     @Test
     void aFixThatWasTakenBackDoesNotCount() {
         Drill leak = TestDrills.drill("checkout-fails");
-        assertThat(leak.isFixedBy(actions("roll back orders", "restart orders"))).isTrue();
+        assertThat(leak.isFixedBy(actions("roll back orders", "restart orders")))
+                .isTrue();
         assertThat(leak.isFixedBy(actions("roll back orders", "deploy orders"))).isFalse();
         assertThat(leak.isFixedBy(actions("roll back catalog"))).isFalse();
         Drill timeout = TestDrills.drill("expensive-tea");
         assertThat(timeout.isFixedBy(actions("set timeout of payments to 900"))).isTrue();
-        assertThat(
-                        timeout.isFixedBy(
-                                actions(
-                                        "set timeout of payments to 900",
-                                        "set timeout of payments to 400")))
+        assertThat(timeout.isFixedBy(actions("set timeout of payments to 900", "set timeout of payments to 400")))
                 .isFalse();
     }
 
     @Test
     void evidenceShowsASignalOnlyWithItsKindPlaceAndAmount() {
         Signal pool = TestDrills.drill("checkout-fails").signals().get(1);
-        assertThat(pool.isShownBy(connections(Evidence.Kind.GAUGE, "orders-2", 6))).isTrue();
-        assertThat(pool.isShownBy(connections(Evidence.Kind.GAUGE, "orders-2", 5))).isFalse();
-        assertThat(pool.isShownBy(connections(Evidence.Kind.GAUGE, "catalog-1", 6))).isFalse();
-        assertThat(pool.isShownBy(connections(Evidence.Kind.LOG, "orders-2", 6))).isFalse();
+        assertThat(pool.isShownBy(connections(Evidence.Kind.GAUGE, "orders-2", 6)))
+                .isTrue();
+        assertThat(pool.isShownBy(connections(Evidence.Kind.GAUGE, "orders-2", 5)))
+                .isFalse();
+        assertThat(pool.isShownBy(connections(Evidence.Kind.GAUGE, "catalog-1", 6)))
+                .isFalse();
+        assertThat(pool.isShownBy(connections(Evidence.Kind.LOG, "orders-2", 6)))
+                .isFalse();
     }
 
     private static Evidence connections(Evidence.Kind kind, String server, int used) {
-        return new Evidence(
-                kind,
-                server,
-                "",
-                "",
-                List.of(new Evidence.Fact("db.client.connection.used", used)));
+        return new Evidence(kind, server, "", "", List.of(new Evidence.Fact("db.client.connection.used", used)));
     }
 }

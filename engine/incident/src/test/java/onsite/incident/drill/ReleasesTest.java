@@ -13,27 +13,24 @@ class ReleasesTest {
     @Test
     void aReleaseHasTheEditsOfEarlierOnesOfItsService() {
         assertThat(releases.source(Service.ORDERS, 41, "Orders.java")).contains("(basket, total)");
-        assertThat(releases.source(Service.ORDERS, 43, "Orders.java"))
-                .contains("(basket, cents)", "ceilDiv");
+        assertThat(releases.source(Service.ORDERS, 43, "Orders.java")).contains("(basket, cents)", "ceilDiv");
         assertThat(releases.source(Service.CATALOG, 17, "Orders.java")).contains("(basket, total)");
     }
 
     @Test
     void aReleaseThatIsOnlyBuiltDoesNotRun() {
-        assertThat(
-                        List.of(
-                                releases.oldest(Service.ORDERS),
-                                releases.deployed(Service.ORDERS),
-                                releases.newest(Service.ORDERS)))
+        assertThat(List.of(
+                        releases.oldest(Service.ORDERS),
+                        releases.deployed(Service.ORDERS),
+                        releases.newest(Service.ORDERS)))
                 .containsExactly(41, 42, 43);
     }
 
     @Test
     void aDiffHasOnlyWhatItsOwnReleaseChanged() {
-        assertThat(
-                        releases.diff(sale.changes().getFirst().release().orElseThrow()).stream()
-                                .filter(line -> line.kind() != DiffLine.Kind.SAME)
-                                .map(line -> line.kind() + line.text()))
+        assertThat(releases.diff(sale.changes().getFirst().release().orElseThrow()).stream()
+                        .filter(line -> line.kind() != DiffLine.Kind.SAME)
+                        .map(line -> line.kind() + line.text()))
                 .containsExactly(
                         "REMOVED            total += cents - discount / 100 * cents;",
                         "ADDED            total += Math.ceilDiv(cents * (100 - discount), 100);");

@@ -16,8 +16,7 @@ public final class TestDrills {
     private TestDrills() {}
 
     public static Drill drill(String slug) {
-        return Objects.requireNonNull(
-                ALL.drills().get(new Slug(slug)), ALL.diagnostics()::toString);
+        return Objects.requireNonNull(ALL.drills().get(new Slug(slug)), ALL.diagnostics()::toString);
     }
 
     /// Ten checkouts a second.

@@ -21,13 +21,12 @@ class TrialTest {
     private static List<Effect> accepted(int... stretches) {
         List<Second> shift = TestDrills.checkouts(stretches);
         return Stream.of(Effect.values())
-                .filter(effect ->
-                        IntStream.rangeClosed(22, shift.size())
-                                .mapToObj(now -> TRIAL.judge(effect, shift.subList(0, now)))
-                                .flatMap(Optional::stream)
-                                .findFirst()
-                                .orElseThrow()
-                                .isTrue())
+                .filter(effect -> IntStream.rangeClosed(22, shift.size())
+                        .mapToObj(now -> TRIAL.judge(effect, shift.subList(0, now)))
+                        .flatMap(Optional::stream)
+                        .findFirst()
+                        .orElseThrow()
+                        .isTrue())
                 .toList();
     }
 
@@ -58,10 +57,9 @@ class TrialTest {
 
     @Test
     void noActionFollowsOneThatEndsTheIncidentForGood() {
-        assertThat(
-                        Proof.runs(TestDrills.drill("no-confirmation")).stream()
-                                .map(run ->
-                                        run.stream().map(each -> each.action().words()).toList()))
+        assertThat(Proof.runs(TestDrills.drill("no-confirmation")).stream()
+                        .map(run ->
+                                run.stream().map(each -> each.action().words()).toList()))
                 .containsExactly(
                         List.of("restart mailer", "set aside the oldest message"),
                         List.of("empty the queue"),

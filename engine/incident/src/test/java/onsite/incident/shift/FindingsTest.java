@@ -21,17 +21,15 @@ class FindingsTest {
 
     @Test
     void theHeadlineCountsFromThePinToTheActionThatHelped() {
-        Findings findings = paged().pass(10, 6).pin("quiet-error").pass(95, 6).fix().end();
+        Findings findings =
+                paged().pass(10, 6).pin("quiet-error").pass(95, 6).fix().end();
         assertThat(findings.headline()).isEqualTo("You knew the cause 95 seconds before you acted");
         assertThat(findings.lead())
-                .isEqualTo(
-                        "714 customers couldn't pay. For 594 of them, you had already pinned the evidence.");
-        assertThat(findings.impact())
-                .isEqualTo("From 14:58:30 to 15:00:29, 714 of 714 checkouts failed.");
+                .isEqualTo("714 customers couldn't pay. For 594 of them, you had already pinned the evidence.");
+        assertThat(findings.impact()).isEqualTo("From 14:58:30 to 15:00:29, 714 of 714 checkouts failed.");
         assertThat(findings.recovered()).contains(149);
         assertThat(notes(findings))
-                .contains(
-                        "That points to the cause. It was plain to see by 14:58:15, 25 seconds before the page.");
+                .contains("That points to the cause. It was plain to see by 14:58:15, 25 seconds before the page.");
     }
 
     @Test
@@ -43,19 +41,16 @@ class FindingsTest {
 
     @Test
     void aRestartThatStopsHelpingBeforeItIsDoneStillHelped() {
-        Recording shift =
-                paged().add(Entry.Type.ACTION, "text", "restart orders")
-                        .pass(8, 6)
-                        .pass(10, 0)
-                        .add(Entry.Type.DONE);
-        assertThat(shift.pass(30, 6).end().moves().getFirst().note())
-                .startsWith("It only helped for a few seconds.");
+        Recording shift = paged().add(Entry.Type.ACTION, "text", "restart orders")
+                .pass(8, 6)
+                .pass(10, 0)
+                .add(Entry.Type.DONE);
+        assertThat(shift.pass(30, 6).end().moves().getFirst().note()).startsWith("It only helped for a few seconds.");
     }
 
     @Test
     void nobodyKnewACauseThatTheyThenGotWrong() {
-        Findings findings =
-                paged().pin("quiet-error").pass(95, 6).fix().end("stopped", "small-pool");
+        Findings findings = paged().pin("quiet-error").pass(95, 6).fix().end("stopped", "small-pool");
         assertThat(findings.headline()).isEqualTo("You fixed it, but missed the cause");
         assertThat(findings.knew()).isEmpty();
         assertThat(findings.standing().level()).isEqualTo(Standing.Level.HARD);
@@ -72,13 +67,12 @@ class FindingsTest {
     @Test
     void anActionGetsNoCreditOnceCustomersAreFine() {
         for (int calm = 3; calm <= 8; calm++) {
-            Move restart =
-                    paged().pass(calm, 0)
-                            .act("restart orders", 0, 0)
-                            .pass(20, 0)
-                            .end()
-                            .moves()
-                            .getFirst();
+            Move restart = paged().pass(calm, 0)
+                    .act("restart orders", 0, 0)
+                    .pass(20, 0)
+                    .end()
+                    .moves()
+                    .getFirst();
             assertThat(restart.outcome()).isEqualTo(Move.Outcome.NOTHING);
             assertThat(restart.before()).contains(0);
         }
@@ -87,37 +81,36 @@ class FindingsTest {
     @Test
     void anActionGetsNoCreditForAnEarlierFix() {
         for (String action : List.of("restart orders", "switch off ratings")) {
-            Findings findings =
-                    paged().act("roll back orders", 6, 0)
-                            .pass(1, 6)
-                            .act(action, 0, 0)
-                            .pass(20, 0)
-                            .end();
-            assertThat(findings.moves().getLast().outcome().isRelief()).as(action).isFalse();
+            Findings findings = paged().act("roll back orders", 6, 0)
+                    .pass(1, 6)
+                    .act(action, 0, 0)
+                    .pass(20, 0)
+                    .end();
+            assertThat(findings.moves().getLast().outcome().isRelief())
+                    .as(action)
+                    .isFalse();
         }
     }
 
     @Test
     void aRestartThatEndsWhatTheFixLeftBehindHelped() {
-        Findings findings =
-                paged().act("roll back orders", 6, 0)
-                        .pass(15, 6)
-                        .act("restart orders", 6, 0)
-                        .pass(20, 0)
-                        .end();
+        Findings findings = paged().act("roll back orders", 6, 0)
+                .pass(15, 6)
+                .act("restart orders", 6, 0)
+                .pass(20, 0)
+                .end();
         assertThat(findings.moves().getLast().outcome()).isEqualTo(Move.Outcome.HELPED);
     }
 
     @Test
     void blindTriesCostTheBestRatingAndTheRepairShowsItsCost() {
-        Findings findings =
-                paged().act("restart orders", 6, 0)
-                        .pass(15, 0)
-                        .act("restart orders", 0, 0)
-                        .pass(15, 0)
-                        .fix()
-                        .pin("pool")
-                        .end();
+        Findings findings = paged().act("restart orders", 6, 0)
+                .pass(15, 0)
+                .act("restart orders", 0, 0)
+                .pass(15, 0)
+                .fix()
+                .pin("pool")
+                .end();
         assertThat(findings.standing().level()).isEqualTo(Standing.Level.GOOD);
         assertThat(findings.standing().reason())
                 .isEqualTo(
@@ -128,7 +121,11 @@ class FindingsTest {
 
     @Test
     void mitigatingBeforeTheEvidenceAndFixingAfterItIsFlawless() {
-        Findings findings = paged().act("restart orders", 6, 0).pass(15, 0).pin("pool").fix().end();
+        Findings findings = paged().act("restart orders", 6, 0)
+                .pass(15, 0)
+                .pin("pool")
+                .fix()
+                .end();
         assertThat(findings.headline()).isEqualTo("You found the cause and fixed it");
         assertThat(findings.standing().level()).isEqualTo(Standing.Level.EASY);
     }
@@ -136,19 +133,9 @@ class FindingsTest {
     @Test
     void aLogMessageFirstShowedWithItsFirstLine() {
         Recording shift =
-                paged().add(
-                                Entry.Type.PIN,
-                                "key",
-                                "log",
-                                "signals",
-                                "quiet-error",
-                                "visible",
-                                "25",
-                                "first",
-                                "19");
+                paged().add(Entry.Type.PIN, "key", "log", "signals", "quiet-error", "visible", "25", "first", "19");
         assertThat(notes(shift.fix().end()))
-                .contains(
-                        "That points to the cause. It first showed at 14:58:19, 21 seconds before the page.");
+                .contains("That points to the cause. It first showed at 14:58:19, 21 seconds before the page.");
     }
 
     @Test
@@ -164,49 +151,44 @@ class FindingsTest {
                         List.of("set retries of orders to 3", "other-company"),
                         "no-confirmation",
                         List.of("mailer 6", "data"))
-                .forEach((slug, answers) ->
-                        assertThat(answers)
-                                .allMatch(since ->
-                                        Diagnosis.of(
-                                                        Recording.drill(slug),
-                                                        Optional.of(
-                                                                new Entry(
-                                                                        Entry.Type.CAUSE,
-                                                                        0,
-                                                                        Map.of("since", since))))
-                                                .since()
-                                                .right()));
+                .forEach((slug, answers) -> assertThat(answers)
+                        .allMatch(since -> Diagnosis.of(
+                                        Recording.drill(slug),
+                                        Optional.of(new Entry(Entry.Type.CAUSE, 0, Map.of("since", since))))
+                                .since()
+                                .right()));
     }
 
     @Test
     void aRightGuessWithoutEvidenceIsNotGood() {
-        assertThat(paged().pin("declined").fix().end().standing().level())
-                .isEqualTo(Standing.Level.HARD);
-        Findings unpinned = paged().pin("pool").add(Entry.Type.UNPIN, "key", "pool").fix().end();
-        assertThat(unpinned.headline())
-                .isEqualTo("You fixed it, but pinned no evidence for the cause");
+        assertThat(paged().pin("declined").fix().end().standing().level()).isEqualTo(Standing.Level.HARD);
+        Findings unpinned =
+                paged().pin("pool").add(Entry.Type.UNPIN, "key", "pool").fix().end();
+        assertThat(unpinned.headline()).isEqualTo("You fixed it, but pinned no evidence for the cause");
     }
 
     @Test
     void pressingEveryButtonIsNotGoodInEitherOrder() {
         Recording before = paged().pin("pool");
         Recording after = paged().pin("pool").fix();
-        for (String action :
-                List.of("switch off ratings", "add a server to payments", "restart mailer")) {
+        for (String action : List.of("switch off ratings", "add a server to payments", "restart mailer")) {
             before.act(action, 6, 0);
             after.act(action, 0, 0);
         }
         for (Findings findings : List.of(before.fix().end(), after.pass(20, 0).end())) {
-            assertThat(findings.headline())
-                    .isEqualTo("You fixed it, but 3 of your 4 actions did no good");
+            assertThat(findings.headline()).isEqualTo("You fixed it, but 3 of your 4 actions did no good");
             assertThat(findings.standing().level()).isEqualTo(Standing.Level.HARD);
         }
     }
 
     @Test
     void aRestartThatHelpsForAWhileIsMeasuredAndIsNoHarm() {
-        Findings findings =
-                paged().pin("pool").act("restart orders", 6, 0).pass(25, 0).pass(30, 6).fix().end();
+        Findings findings = paged().pin("pool")
+                .act("restart orders", 6, 0)
+                .pass(25, 0)
+                .pass(30, 6)
+                .fix()
+                .end();
         Move restart = findings.moves().getFirst();
         assertThat(restart.outcome()).isEqualTo(Move.Outcome.RETURNED);
         assertThat(restart.note()).startsWith("It helped for about 25 seconds.");
@@ -218,65 +200,66 @@ class FindingsTest {
 
     @Test
     void stoppingRightAfterARestartProvesNothing() {
-        Findings findings = paged().pin("pool").act("restart orders", 6, 0).pass(15, 0).end();
+        Findings findings =
+                paged().pin("pool").act("restart orders", 6, 0).pass(15, 0).end();
         assertThat(findings.headline()).isEqualTo("You stopped before it was clearly over");
         assertThat(findings.standing().level()).isEqualTo(Standing.Level.AGAIN);
     }
 
     @Test
     void aLargerPoolThatOutlastsTheLastMinuteIsNoRepair() {
-        Findings findings =
-                paged().pin("pool")
-                        .act("set connections of orders to 32", 0, 0)
-                        .pass(70, 0)
-                        .end("held", "connection-leak");
+        Findings findings = paged().pin("pool")
+                .act("set connections of orders to 32", 0, 0)
+                .pass(70, 0)
+                .end("held", "connection-leak");
         assertThat(findings.headline()).isEqualTo("You stopped the symptoms, but not the cause");
         assertThat(findings.standing().level()).isEqualTo(Standing.Level.HARD);
     }
 
     @Test
     void takingDownAHealthyServiceIsHarm() {
-        Findings findings =
-                paged().pin("pool").act("restart catalog", 6, 3).pass(10, 6).fix().end();
-        assertThat(findings.moves().getFirst().note())
-                .isEqualTo("It made things worse: 12 of 27 page views failed.");
+        Findings findings = paged().pin("pool")
+                .act("restart catalog", 6, 3)
+                .pass(10, 6)
+                .fix()
+                .end();
+        assertThat(findings.moves().getFirst().note()).isEqualTo("It made things worse: 12 of 27 page views failed.");
         assertThat(findings.standing().level()).isEqualTo(Standing.Level.GOOD);
     }
 
     @Test
     void anActionIsNotBlamedWhenTheFaultComesBackByItself() {
-        Findings findings =
-                paged().act("restart orders", 6, 0)
-                        .pass(25, 0)
-                        .act("restart mailer", 6, 0)
-                        .pass(20, 6)
-                        .fix()
-                        .end();
+        Findings findings = paged().act("restart orders", 6, 0)
+                .pass(25, 0)
+                .act("restart mailer", 6, 0)
+                .pass(20, 6)
+                .fix()
+                .end();
         assertThat(findings.standing().harmful()).isZero();
     }
 
     @Test
     void theAuthorsExplanationIsLeftOutOnceItNoLongerApplies() {
-        Findings findings = paged().fix().act("restart orders", 0, 0).pass(20, 0).end();
-        assertThat(findings.moves().getLast().note())
-                .isEqualTo("You had already dealt with the cause.");
+        Findings findings =
+                paged().fix().act("restart orders", 0, 0).pass(20, 0).end();
+        assertThat(findings.moves().getLast().note()).isEqualTo("You had already dealt with the cause.");
     }
 
     @Test
     void anInterruptedShiftOnlyCountsIfItWasFixed() {
-        assertThat(paged().pass(20, 6).end("interrupted", "connection-leak").counts()).isFalse();
+        assertThat(paged().pass(20, 6).end("interrupted", "connection-leak").counts())
+                .isFalse();
         assertThat(paged().fix().end("interrupted", "connection-leak").counts()).isTrue();
         assertThat(new Recording().pass(20, 0).end().counts()).isFalse();
     }
 
     @Test
     void updatesAreComparedWithWhatFailedAndWithTheirPromise() {
-        Findings findings =
-                paged().add(Entry.Type.TELL, "text", "a", "about", "browse", "next", "1")
-                        .pass(90, 6)
-                        .add(Entry.Type.TELL, "text", "b", "about", "buy", "next", "10")
-                        .fix()
-                        .end();
+        Findings findings = paged().add(Entry.Type.TELL, "text", "a", "about", "browse", "next", "1")
+                .pass(90, 6)
+                .add(Entry.Type.TELL, "text", "b", "about", "buy", "next", "10")
+                .fix()
+                .end();
         assertThat(notes(findings))
                 .contains(
                         "Nothing was wrong with page views at that time. You left out checkouts, which were affected. You promised an update by 14:59, but sent none by then.",
@@ -298,12 +281,10 @@ class FindingsTest {
                         check.doubts(
                                 "It began at 14:58, and the outage lasted 2 minutes. About 750 customers couldn't pay. Ines deployed at 09:58. 12 customers had American cards."))
                 .isEmpty();
-        assertThat(
-                        check
-                                .doubts(
-                                        "It came back at 15:09. 5,000 customers couldn't pay, and we were down for 20 minutes.")
-                                .stream()
-                                .map(FactCheck.Doubt::sentence))
+        assertThat(check
+                        .doubts("It came back at 15:09. 5,000 customers couldn't pay, and we were down for 20 minutes.")
+                        .stream()
+                        .map(FactCheck.Doubt::sentence))
                 .containsExactly(
                         "The record has nothing at 15:09. Your shift ran from 14:58 to 15:00.",
                         "The record doesn't show 5,000. 744 customers couldn't pay.",
@@ -315,31 +296,23 @@ class FindingsTest {
         assertThat(Recording.DRILLS.drills()).isNotEmpty();
         for (Drill drill : Recording.DRILLS.drills().values()) {
             List<Entry> entries = new ArrayList<>();
-            drill.signals()
-                    .forEach(signal ->
-                            entries.add(
-                                    new Entry(Entry.Type.SAY, 0, Map.of("signal", signal.id()))));
+            drill.signals().forEach(signal -> entries.add(new Entry(Entry.Type.SAY, 0, Map.of("signal", signal.id()))));
             drill.remedies().stream()
                     .filter(it -> it.effect() == Effect.FIXES)
                     .limit(1)
-                    .forEach(it ->
-                            entries.add(
-                                    new Entry(
-                                            Entry.Type.ACTION,
-                                            0,
-                                            Map.of("text", it.action().words()))));
+                    .forEach(it -> entries.add(new Entry(
+                            Entry.Type.ACTION, 0, Map.of("text", it.action().words()))));
             Cause cause = drill.cause();
-            entries.add(
-                    new Entry(
-                            Entry.Type.CAUSE,
-                            0,
-                            Map.of(
-                                    "where",
-                                    cause.where().getFirst().choice().id(),
-                                    "what",
-                                    cause.what().getFirst().choice().id(),
-                                    "since",
-                                    cause.since().getFirst())));
+            entries.add(new Entry(
+                    Entry.Type.CAUSE,
+                    0,
+                    Map.of(
+                            "where",
+                            cause.where().getFirst().choice().id(),
+                            "what",
+                            cause.what().getFirst().choice().id(),
+                            "since",
+                            cause.since().getFirst())));
             assertThat(new Conversation(drill, entries).standing().level())
                     .as(drill.name())
                     .isEqualTo(Standing.Level.EASY);

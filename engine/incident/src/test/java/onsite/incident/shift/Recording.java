@@ -65,13 +65,11 @@ final class Recording {
     }
 
     Recording pin(String signal) {
-        return add(
-                Entry.Type.PIN, "key", signal, "text", signal, "signals", signal, "visible", "15");
+        return add(Entry.Type.PIN, "key", signal, "text", signal, "signals", signal, "visible", "15");
     }
 
     Findings end(String why, String what) {
-        add(Entry.Type.END, "why", why)
-                .add(Entry.Type.CAUSE, "where", "orders", "what", what, "since", "orders 42");
+        add(Entry.Type.END, "why", why).add(Entry.Type.CAUSE, "where", "orders", "what", what, "since", "orders 42");
         return new Findings(shift());
     }
 

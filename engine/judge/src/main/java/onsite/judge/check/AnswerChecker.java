@@ -29,21 +29,17 @@ public final class AnswerChecker {
     private static final long ANSWER_PER_EXPECTED = 16;
 
     private static final String OVERFLOWED =
-            "the answer looks like an integer overflow: it differs from the expected one by a"
-                    + " multiple of 2³²";
+            "the answer looks like an integer overflow: it differs from the expected one by a" + " multiple of 2³²";
 
     private final Authors authors;
-    private final ObjectMapper json =
-            new ObjectMapper(
-                            JsonFactory.builder()
-                                    .streamReadConstraints(
-                                            StreamReadConstraints.builder()
-                                                    .maxNestingDepth(DEPTH_MAX)
-                                                    .maxStringLength(STRING_MAX)
-                                                    .maxNumberLength(1_000)
-                                                    .build())
-                                    .build())
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private final ObjectMapper json = new ObjectMapper(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(DEPTH_MAX)
+                            .maxStringLength(STRING_MAX)
+                            .maxNumberLength(1_000)
+                            .build())
+                    .build())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     public AnswerChecker(Authors authors) {
         this.authors = authors;
@@ -56,17 +52,14 @@ public final class AnswerChecker {
     /// @throws PackageFault if the package's own check fails
     public Optional<String> mismatch(Problem problem, String input, String expected, String actual)
             throws IOException, InterruptedException, PackageFault {
-        return actual.equals(expected)
-                ? Optional.empty()
-                : examined(problem, input, expected, actual);
+        return actual.equals(expected) ? Optional.empty() : examined(problem, input, expected, actual);
     }
 
     /// As [#mismatch], but doesn't take even the reference's own answer for granted.
     public Optional<String> examined(Problem problem, String input, String expected, String actual)
             throws IOException, InterruptedException, PackageFault {
         if (actual.length()
-                > ANSWER_CHARACTERS_MIN
-                        + ANSWER_PER_EXPECTED * ((long) expected.length() + input.length())) {
+                > ANSWER_CHARACTERS_MIN + ANSWER_PER_EXPECTED * ((long) expected.length() + input.length())) {
             return Optional.of("the answer is larger than any right one could be");
         }
         JsonNode answer;
@@ -79,8 +72,7 @@ public final class AnswerChecker {
             return Optional.of("the answer is no value: " + e.getOriginalMessage());
         }
         JsonNode wanted = json.readTree(expected);
-        Optional<String> wrongType =
-                Values.answerMismatch(problem.signature(), json.readTree(input), answer);
+        Optional<String> wrongType = Values.answerMismatch(problem.signature(), json.readTree(input), answer);
         if (wrongType.isPresent()) {
             return wrongType;
         }
@@ -92,9 +84,7 @@ public final class AnswerChecker {
             case Checker.Unordered unordered -> differing(sameBag(wanted, answer));
             case Checker.Tolerance(double epsilon) -> differing(same(wanted, answer, epsilon));
             case Checker.AnyValid anyValid ->
-                    authors.ask(
-                            problem,
-                            author -> author.check(input, wanted.toString(), answer.toString()));
+                authors.ask(problem, author -> author.check(input, wanted.toString(), answer.toString()));
         };
     }
 
@@ -105,8 +95,7 @@ public final class AnswerChecker {
         var undecided = new ArrayList<Integer>();
         for (int i = 0; i < answers.size(); i++) {
             Author.Answered answer = answers.get(i);
-            if (problem.checker() instanceof Checker.AnyValid
-                    && fits(problem, answer.input(), answer.actual())) {
+            if (problem.checker() instanceof Checker.AnyValid && fits(problem, answer.input(), answer.actual())) {
                 undecided.add(i);
             } else {
                 wrong.set(
@@ -116,12 +105,10 @@ public final class AnswerChecker {
             }
         }
         if (!undecided.isEmpty()) {
-            BitSet refused =
-                    authors.ask(
-                            problem,
-                            author ->
-                                    author.wrongAmong(
-                                            undecided.stream().map(answers::get).toList()));
+            BitSet refused = authors.ask(
+                    problem,
+                    author -> author.wrongAmong(
+                            undecided.stream().map(answers::get).toList()));
             refused.stream().forEach(place -> wrong.set(undecided.get(place)));
         }
         return wrong;
@@ -129,8 +116,7 @@ public final class AnswerChecker {
 
     private boolean fits(Problem problem, String input, String actual) throws IOException {
         try {
-            return Values.answerMismatch(
-                            problem.signature(), json.readTree(input), json.readTree(actual))
+            return Values.answerMismatch(problem.signature(), json.readTree(input), json.readTree(actual))
                     .isEmpty();
         } catch (JsonProcessingException e) {
             return false;

@@ -93,20 +93,18 @@ public final class Counterexamples {
             }
             if (alone.isPresent() && late.getAsBoolean()) { // a deadlock takes long
                 int size = Shrinking.size(problem.signature(), first);
-                return new Finding(
-                        false, Optional.of(counterexample(problem, first, alone.get(), size)));
+                return new Finding(false, Optional.of(counterexample(problem, first, alone.get(), size)));
             }
-            List<String> starts =
-                    Shrinking.simplestFirst(
-                                    problem.signature(),
-                                    failed.stream()
-                                            .map(TestCase::input)
-                                            .sorted(Comparator.comparingInt(String::length))
-                                            .limit(COMPARED_MAX)
-                                            .toList())
-                            .stream()
-                            .limit(STARTS_MAX)
-                            .toList();
+            List<String> starts = Shrinking.simplestFirst(
+                            problem.signature(),
+                            failed.stream()
+                                    .map(TestCase::input)
+                                    .sorted(Comparator.comparingInt(String::length))
+                                    .limit(COMPARED_MAX)
+                                    .toList())
+                    .stream()
+                    .limit(STARTS_MAX)
+                    .toList();
             List<Optional<Trial.Failing>> outcomes = search.of(starts);
             int start = 0;
             while (start < outcomes.size() && outcomes.get(start).isEmpty()) {
@@ -115,16 +113,10 @@ public final class Counterexamples {
             if (start == outcomes.size()) {
                 return new Finding(false, Optional.empty());
             }
-            var shrinking =
-                    new Shrinking(
-                            problem.signature(),
-                            search,
-                            () -> search.gaveUp() || late.getAsBoolean());
-            List<Shrinking.Found> notLarger =
-                    shrinking.from(starts.get(start)).stream()
-                            .filter(each ->
-                                    !Shrinking.isSimpler(problem.signature(), first, each.input()))
-                            .toList();
+            var shrinking = new Shrinking(problem.signature(), search, () -> search.gaveUp() || late.getAsBoolean());
+            List<Shrinking.Found> notLarger = shrinking.from(starts.get(start)).stream()
+                    .filter(each -> !Shrinking.isSimpler(problem.signature(), first, each.input()))
+                    .toList();
             return new Finding(false, confirmed(problem, followUp, submission, kind, notLarger));
         }
     }
@@ -135,21 +127,16 @@ public final class Counterexamples {
 
     /// The simplest that fails in a fresh process too.
     private Optional<Counterexample> confirmed(
-            Problem problem,
-            String followUp,
-            Program submission,
-            Kind kind,
-            List<Shrinking.Found> found)
+            Problem problem, String followUp, Program submission, Kind kind, List<Shrinking.Found> found)
             throws IOException, InterruptedException, PackageFault {
         List<Shrinking.Found> simplestFirst = new ArrayList<>(found);
         Collections.reverse(simplestFirst);
-        for (Shrinking.Found each :
-                simplestFirst.subList(0, Math.min(CONFIRMATIONS_MAX, simplestFirst.size()))) {
+        for (Shrinking.Found each : simplestFirst.subList(0, Math.min(CONFIRMATIONS_MAX, simplestFirst.size()))) {
             try (var alone = new Search(problem, followUp, submission, kind, () -> false)) {
-                Optional<Trial.Failing> failing = alone.of(List.of(each.input())).getFirst();
+                Optional<Trial.Failing> failing =
+                        alone.of(List.of(each.input())).getFirst();
                 if (failing.isPresent()) {
-                    return Optional.of(
-                            counterexample(problem, each.input(), failing.get(), each.size()));
+                    return Optional.of(counterexample(problem, each.input(), failing.get(), each.size()));
                 }
             }
         }
@@ -157,14 +144,12 @@ public final class Counterexamples {
     }
 
     /// With a sentence about this input, and not about the test that failed first.
-    private Counterexample counterexample(
-            Problem problem, String input, Trial.Failing failing, int size)
+    private Counterexample counterexample(Problem problem, String input, Trial.Failing failing, int size)
             throws IOException, InterruptedException, PackageFault {
-        String message =
-                failing.message().isEmpty()
-                        ? checker.mismatch(problem, input, failing.expected(), failing.actual())
-                                .orElse("")
-                        : failing.message();
+        String message = failing.message().isEmpty()
+                ? checker.mismatch(problem, input, failing.expected(), failing.actual())
+                        .orElse("")
+                : failing.message();
         return new Counterexample(
                 input,
                 failing.expected(),
@@ -191,12 +176,7 @@ public final class Counterexamples {
         private boolean answered;
 
         /// @param late whether no further inputs are to be tried
-        Search(
-                Problem problem,
-                String followUp,
-                Program submission,
-                Kind kind,
-                BooleanSupplier late)
+        Search(Problem problem, String followUp, Program submission, Kind kind, BooleanSupplier late)
                 throws IOException, InterruptedException, PackageFault {
             this.problem = problem;
             this.followUp = followUp;
@@ -217,10 +197,8 @@ public final class Counterexamples {
         }
 
         @Override
-        public List<Optional<Failing>> of(List<String> inputs)
-                throws IOException, InterruptedException, PackageFault {
-            List<Optional<Failing>> failing =
-                    new ArrayList<>(Collections.nCopies(inputs.size(), Optional.empty()));
+        public List<Optional<Failing>> of(List<String> inputs) throws IOException, InterruptedException, PackageFault {
+            List<Optional<Failing>> failing = new ArrayList<>(Collections.nCopies(inputs.size(), Optional.empty()));
             if (inputs.isEmpty()) {
                 return failing;
             }
@@ -238,11 +216,8 @@ public final class Counterexamples {
             }
             List<Optional<RunLog.Outcome>> given =
                     candidate.answers(answered.stream().map(inputs::get).toList());
-            this.answered =
-                    given.size() == inputs.size()
-                            && given.stream()
-                                    .allMatch(outcome ->
-                                            outcome.orElse(null) instanceof RunLog.Answered);
+            this.answered = given.size() == inputs.size()
+                    && given.stream().allMatch(outcome -> outcome.orElse(null) instanceof RunLog.Answered);
             judge(inputs, answered, expected, given, failing);
             return failing;
         }
@@ -275,20 +250,16 @@ public final class Counterexamples {
             for (int i = 0; i < places.size(); i++) {
                 switch (given.get(i).orElse(null)) {
                     case RunLog.Answered(String json, long cpuMicros)
-                            when kind == Kind.WRONG_ANSWER -> {
-                        toCheck.add(
-                                new Author.Answered(
-                                        inputs.get(places.get(i)), expected.get(i), json));
+                    when kind == Kind.WRONG_ANSWER -> {
+                        toCheck.add(new Author.Answered(inputs.get(places.get(i)), expected.get(i), json));
                         checked.add(places.get(i));
                     }
                     case RunLog.Misshapen(String message, long cpuMicros)
-                            when kind == Kind.WRONG_ANSWER ->
-                            failing.set(
-                                    places.get(i),
-                                    Optional.of(new Failing(expected.get(i), message, message, 0)));
+                    when kind == Kind.WRONG_ANSWER ->
+                        failing.set(places.get(i), Optional.of(new Failing(expected.get(i), message, message, 0)));
                     case RunLog.Threw threw
-                            when kind == Kind.RUN_TIME_ERROR && !ThrownWords.isAboutMemory(threw) ->
-                            failing.set(places.get(i), Optional.of(thrown(expected.get(i), threw)));
+                    when kind == Kind.RUN_TIME_ERROR && !ThrownWords.isAboutMemory(threw) ->
+                        failing.set(places.get(i), Optional.of(thrown(expected.get(i), threw)));
                     case null, default -> {
                         // passes, or fails in another way
                     }
@@ -296,13 +267,10 @@ public final class Counterexamples {
             }
             BitSet wrong = checker.wrongAmong(problem, toCheck);
             wrong.stream()
-                    .forEach(i ->
-                            failing.set(
-                                    checked.get(i),
-                                    Optional.of(
-                                            new Failing(
-                                                    toCheck.get(i).expected(),
-                                                    toCheck.get(i).actual()))));
+                    .forEach(i -> failing.set(
+                            checked.get(i),
+                            Optional.of(new Failing(
+                                    toCheck.get(i).expected(), toCheck.get(i).actual()))));
         }
 
         @Override
@@ -327,8 +295,7 @@ public final class Counterexamples {
             }
 
             /// @return empty for what was not answered
-            List<Optional<RunLog.Outcome>> answers(List<String> inputs)
-                    throws IOException, InterruptedException {
+            List<Optional<RunLog.Outcome>> answers(List<String> inputs) throws IOException, InterruptedException {
                 var outcomes = new ArrayList<Optional<RunLog.Outcome>>();
                 while (outcomes.size() < inputs.size()
                         && started <= PROCESSES_MAX
@@ -338,15 +305,13 @@ public final class Counterexamples {
                     int end = Math.min(inputs.size(), outcomes.size() + atOnce);
                     for (RunLog.Outcome outcome : open.ask(inputs.subList(outcomes.size(), end))) {
                         outcomes.add(Optional.of(outcome));
-                        charactersAnswered +=
-                                outcome instanceof RunLog.Answered answered
-                                        ? answered.json().length()
-                                        : 0;
+                        charactersAnswered += outcome instanceof RunLog.Answered answered
+                                ? answered.json().length()
+                                : 0;
                     }
-                    atOnce =
-                            System.nanoTime() - began < QUICK.toNanos()
-                                    ? Math.min(AT_ONCE_MAX, 2 * atOnce)
-                                    : Math.max(1, atOnce / 4);
+                    atOnce = System.nanoTime() - began < QUICK.toNanos()
+                            ? Math.min(AT_ONCE_MAX, 2 * atOnce)
+                            : Math.max(1, atOnce / 4);
                     if (open.hasEnded()) {
                         if (outcomes.size() < end) {
                             outcomes.add(died(open));
@@ -364,21 +329,18 @@ public final class Counterexamples {
 
             private Optional<RunLog.Outcome> died(Conversation open) throws InterruptedException {
                 return open.ending() == RunLog.Ending.DIED
-                        ? Optional.of(
-                                new RunLog.Threw(
-                                        GoCrash.reason(open.printed())
-                                                .orElse("the process ended before it answered"),
-                                        "",
-                                        0,
-                                        0))
+                        ? Optional.of(new RunLog.Threw(
+                                GoCrash.reason(open.printed()).orElse("the process ended before it answered"),
+                                "",
+                                0,
+                                0))
                         : Optional.empty();
             }
 
             private Conversation open() throws IOException, InterruptedException {
                 if (conversation.isEmpty()) {
                     started++;
-                    conversation =
-                            Optional.of(runner.converse(program, problem.limits(), CPU_PER_GUESS));
+                    conversation = Optional.of(runner.converse(program, problem.limits(), CPU_PER_GUESS));
                 }
                 return conversation.get();
             }

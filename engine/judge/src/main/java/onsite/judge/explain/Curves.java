@@ -35,7 +35,9 @@ record Curves(List<List<Sample>> slowestFirst, Evidence evidence) {
     }
 
     List<GrowthFit> fits(Growth expected) {
-        return slowestFirst.stream().map(each -> GrowthFit.of(expected, each, evidence)).toList();
+        return slowestFirst.stream()
+                .map(each -> GrowthFit.of(expected, each, evidence))
+                .toList();
     }
 
     /// Whether every family shows this class.
@@ -47,12 +49,10 @@ record Curves(List<List<Sample>> slowestFirst, Evidence evidence) {
         return stated.map(growth -> StatedGrowth.check(growth, this));
     }
 
-    static MeasuredComplexity complexity(
-            Growth expected, GrowthFit fit, Optional<Statement> statement) {
-        List<MeasuredComplexity.Point> points =
-                fit.samples().stream()
-                        .map(each -> new MeasuredComplexity.Point(each.size(), each.amount()))
-                        .toList();
+    static MeasuredComplexity complexity(Growth expected, GrowthFit fit, Optional<Statement> statement) {
+        List<MeasuredComplexity.Point> points = fit.samples().stream()
+                .map(each -> new MeasuredComplexity.Point(each.size(), each.amount()))
+                .toList();
         return new MeasuredComplexity(expected, fit.measured(), fit.exponent(), points)
                 .withStatement(statement.map(found -> inOneVoice(found, fit)));
     }
@@ -60,7 +60,9 @@ record Curves(List<List<Sample>> slowestFirst, Evidence evidence) {
     /// What refutes a statement is called by one name, and not by that of a neighbor too.
     private static Statement inOneVoice(Statement found, GrowthFit fit) {
         return found.outcome() == Statement.Outcome.REFUTED
-                        && fit.measured().filter(named -> named != found.stated()).isPresent()
+                        && fit.measured()
+                                .filter(named -> named != found.stated())
+                                .isPresent()
                 ? new Statement(
                         found.stated(), found.outcome(), List.of(fit.measured().orElseThrow()))
                 : found;

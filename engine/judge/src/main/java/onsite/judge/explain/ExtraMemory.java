@@ -33,40 +33,31 @@ public final class ExtraMemory {
     public record Excess(int size, long bytes) {}
 
     /// @return empty if the submission needs no more than a constant, or if that can't be measured
-    public Optional<Excess> measure(
-            Problem problem, Program submission, Program reference, List<TestCase> cases)
+    public Optional<Excess> measure(Problem problem, Program submission, Program reference, List<TestCase> cases)
             throws IOException, InterruptedException {
-        List<TestCase> largest =
-                cases.stream()
-                        .filter(test -> test.kind() == TestCase.Kind.SCALE)
-                        .collect(
-                                Collectors.toMap(TestCase::family, test -> test, (_, last) -> last))
-                        .values()
-                        .stream()
-                        .sorted(Comparator.comparing(TestCase::name))
-                        .toList();
+        List<TestCase> largest = cases.stream()
+                .filter(test -> test.kind() == TestCase.Kind.SCALE)
+                .collect(Collectors.toMap(TestCase::family, test -> test, (_, last) -> last))
+                .values()
+                .stream()
+                .sorted(Comparator.comparing(TestCase::name))
+                .toList();
         List<Weighed> own = weigh(problem, submission, cases, largest);
         List<Weighed> least = weigh(problem, reference, cases, largest);
         return own.stream()
-                .flatMap(each ->
-                        least.stream()
-                                .filter(other -> other.test().equals(each.test()))
-                                .map(other ->
-                                        new Excess(
-                                                each.test().size(),
-                                                each.allocated() - other.allocated())))
-                .filter(excess ->
-                        excess.bytes() >= Math.max(BYTES_MIN, excess.size() / ELEMENTS_PER_BYTE))
+                .flatMap(each -> least.stream()
+                        .filter(other -> other.test().equals(each.test()))
+                        .map(other -> new Excess(each.test().size(), each.allocated() - other.allocated())))
+                .filter(excess -> excess.bytes() >= Math.max(BYTES_MIN, excess.size() / ELEMENTS_PER_BYTE))
                 .max(Comparator.comparingLong(Excess::bytes));
     }
 
-    private List<Weighed> weigh(
-            Problem problem, Program program, List<TestCase> cases, List<TestCase> largest)
+    private List<Weighed> weigh(Problem problem, Program program, List<TestCase> cases, List<TestCase> largest)
             throws IOException, InterruptedException {
         Duration budget = problem.limits().cpuMax();
-        try (var weighing =
-                new HeapWeighing(runner.converse(program, problem.limits(), budget), budget)) {
-            weighing.rehearse(cases.stream().filter(TestCase::isSmall).limit(REHEARSALS).toList());
+        try (var weighing = new HeapWeighing(runner.converse(program, problem.limits(), budget), budget)) {
+            weighing.rehearse(
+                    cases.stream().filter(TestCase::isSmall).limit(REHEARSALS).toList());
             return weighing.weigh(largest, 0, 1);
         }
     }

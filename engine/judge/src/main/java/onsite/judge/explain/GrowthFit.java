@@ -30,8 +30,7 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
         static final Bar OUT_OF_REACH = new Bar(Integer.MAX_VALUE, 0, 0, 0);
 
         boolean isReached(List<Sample> samples) {
-            return samples.size() >= points
-                    && samples.stream().anyMatch(each -> each.amount() >= amount);
+            return samples.size() >= points && samples.stream().anyMatch(each -> each.amount() >= amount);
         }
     }
 
@@ -41,40 +40,26 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
     /// @param doubtAmount by which any amount may be off
     /// @param doubtShare of itself by which any amount may be off
     /// @param excessForgiven up to which the expected class is believed when no other is certain
-    record Evidence(
-            double doubtAmount, double doubtShare, double excessForgiven, Bar slower, Bar faster) {
+    record Evidence(double doubtAmount, double doubtShare, double excessForgiven, Bar slower, Bar faster) {
         /// Each size once, in a process that had hardly warmed up. Never enough to contradict.
-        static final Evidence ONCE =
-                new Evidence(1_000, 0.15, 0, Bar.OUT_OF_REACH, Bar.OUT_OF_REACH);
+        static final Evidence ONCE = new Evidence(1_000, 0.15, 0, Bar.OUT_OF_REACH, Bar.OUT_OF_REACH);
 
         /// The least of several runs for each size.
         static final Evidence REPEATED =
-                new Evidence(
-                        8, 0.08, 0, new Bar(5, 0.65, 0.15, 2_000), new Bar(5, 0.65, 0.15, 200));
+                new Evidence(8, 0.08, 0, new Bar(5, 0.65, 0.15, 2_000), new Bar(5, 0.65, 0.15, 200));
 
         /// The same, of a submission that took too long. Memoized recursion fills the caches of the
         /// processor and calls the garbage collector more often, which adds up to 0.6.
         static final Evidence TOO_SLOW =
-                new Evidence(
-                        40, 0.08, 0.6, new Bar(4, 0.5, 0.3, 2_000), new Bar(4, 0.5, 0.3, 2_000));
+                new Evidence(40, 0.08, 0.6, new Bar(4, 0.5, 0.3, 2_000), new Bar(4, 0.5, 0.3, 2_000));
 
         /// Bytes and not times, counted by the runtime of the language.
         static final Evidence WEIGHED =
-                new Evidence(
-                        512,
-                        0.08,
-                        0,
-                        new Bar(4, 0.65, 0.2, 1 << 20),
-                        new Bar(4, 0.65, 0.2, 1 << 20));
+                new Evidence(512, 0.08, 0, new Bar(4, 0.65, 0.2, 1 << 20), new Bar(4, 0.65, 0.2, 1 << 20));
 
         /// The same without the input, which leaves smaller amounts.
         static final Evidence EXTRA =
-                new Evidence(
-                        128,
-                        0.08,
-                        0,
-                        new Bar(4, 0.65, 0.2, 16 << 10),
-                        new Bar(4, 0.65, 0.2, 16 << 10));
+                new Evidence(128, 0.08, 0, new Bar(4, 0.65, 0.2, 16 << 10), new Bar(4, 0.65, 0.2, 16 << 10));
 
         /// Whether so many and such large amounts are enough to call something slower.
         boolean suffices(List<Sample> samples) {
@@ -102,10 +87,9 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
     }
 
     static GrowthFit of(Growth expected, List<Sample> samples, Evidence evidence) {
-        List<Sample> used =
-                samples.stream()
-                        .filter(each -> each.size() > 1 && evidence.doubt(each) <= DOUBT_MAX)
-                        .toList();
+        List<Sample> used = samples.stream()
+                .filter(each -> each.size() > 1 && evidence.doubt(each) <= DOUBT_MAX)
+                .toList();
         if (used.size() < 2) {
             return new GrowthFit(Optional.empty(), 0, 0, samples);
         }
@@ -131,15 +115,13 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
         }
         boolean slower = beyond.slope() > 0;
         Bar bar = slower ? evidence.slower() : evidence.faster();
-        boolean certain =
-                Math.abs(beyond.slope()) - 3 * beyond.deviation() > DEVIATING_EXCESS_MIN
-                        && Math.abs(beyond.slope()) > bar.excess()
-                        && beyond.scatter() <= bar.scatter()
-                        && bar.isReached(used)
-                        && leastWithoutOne(expected, slower, used, evidence) > bar.excess();
+        boolean certain = Math.abs(beyond.slope()) - 3 * beyond.deviation() > DEVIATING_EXCESS_MIN
+                && Math.abs(beyond.slope()) > bar.excess()
+                && beyond.scatter() <= bar.scatter()
+                && bar.isReached(used)
+                && leastWithoutOne(expected, slower, used, evidence) > bar.excess();
         if (certain) {
-            return new GrowthFit(
-                    nearest(expected, slower, used, evidence), exponent, beyond.slope(), used);
+            return new GrowthFit(nearest(expected, slower, used, evidence), exponent, beyond.slope(), used);
         }
         return slower && beyond.slope() <= evidence.excessForgiven()
                 ? new GrowthFit(Optional.of(expected), exponent, beyond.slope(), used)
@@ -147,12 +129,13 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
     }
 
     /// No single point may be what contradicts: the least excess that is left without one of them.
-    private static double leastWithoutOne(
-            Growth expected, boolean slower, List<Sample> samples, Evidence evidence) {
+    private static double leastWithoutOne(Growth expected, boolean slower, List<Sample> samples, Evidence evidence) {
         double least = Double.POSITIVE_INFINITY;
         for (Sample each : samples) {
-            List<Sample> others = samples.stream().filter(other -> !other.equals(each)).toList();
-            double excess = line(others, evidence, s -> logOf(expected, s), Math::log).slope();
+            List<Sample> others =
+                    samples.stream().filter(other -> !other.equals(each)).toList();
+            double excess =
+                    line(others, evidence, s -> logOf(expected, s), Math::log).slope();
             least = Math.min(least, slower ? excess : -excess);
         }
         return least;
@@ -160,20 +143,18 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
 
     /// The class on one side of the expected one whose growth leaves the least excess. A slower one
     /// is named without a factor of log n, which could not be seen beside it.
-    private static Optional<Growth> nearest(
-            Growth expected, boolean slower, List<Sample> samples, Evidence evidence) {
+    private static Optional<Growth> nearest(Growth expected, boolean slower, List<Sample> samples, Evidence evidence) {
         Optional<Growth> nearest = Optional.empty();
         double least = NEAREST_MAX;
         for (Growth growth : Growth.values()) {
-            boolean candidate =
-                    growth != Growth.EXPONENTIAL
-                            && growth != expected
-                            && slower == growth.compareTo(expected) > 0
-                            && !(slower && hasLogFactor(growth));
+            boolean candidate = growth != Growth.EXPONENTIAL
+                    && growth != expected
+                    && slower == growth.compareTo(expected) > 0
+                    && !(slower && hasLogFactor(growth));
             if (candidate) {
-                double excess =
-                        Math.abs(line(samples, evidence, s -> logOf(growth, s), Math::log).slope())
-                                + (hasLogFactor(growth) ? 0.1 : 0);
+                double excess = Math.abs(line(samples, evidence, s -> logOf(growth, s), Math::log)
+                                .slope())
+                        + (hasLogFactor(growth) ? 0.1 : 0);
                 if (excess < least) {
                     least = excess;
                     nearest = Optional.of(growth);
@@ -202,10 +183,7 @@ record GrowthFit(Optional<Growth> measured, double exponent, double excess, List
     }
 
     private static Line line(
-            List<Sample> samples,
-            Evidence evidence,
-            ToDoubleFunction<Sample> takenAway,
-            Line.Axis axis) {
+            List<Sample> samples, Evidence evidence, ToDoubleFunction<Sample> takenAway, Line.Axis axis) {
         return Line.through(samples, evidence::doubt, takenAway, axis);
     }
 

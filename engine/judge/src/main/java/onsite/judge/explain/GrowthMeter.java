@@ -50,16 +50,10 @@ public final class GrowthMeter {
         if (families.isEmpty()) {
             return Optional.empty();
         }
-        var curves =
-                new Curves(
-                        families.stream().map(ScaleFamily::samples).toList(),
-                        GrowthFit.Evidence.ONCE);
+        var curves = new Curves(families.stream().map(ScaleFamily::samples).toList(), GrowthFit.Evidence.ONCE);
         GrowthFit fit = curves.fit(expected);
         return Optional.of(
-                Curves.complexity(
-                        expected,
-                        curves.allShow(expected) ? fit : fit.notClear(),
-                        curves.check(stated)));
+                Curves.complexity(expected, curves.allShow(expected) ? fit : fit.notClear(), curves.check(stated)));
     }
 
     /// Whether a family shows what is expected in the verdict's own run already.
@@ -72,13 +66,12 @@ public final class GrowthMeter {
     private static List<ScaleFamily> slowestFirst(List<TestCase> cases, RunLog log) {
         List<ScaleFamily> all = ScaleFamily.of(cases, log);
         // Beside the sizes of a follow-up, those of the known task may be too small to time.
-        List<ScaleFamily> larger =
-                all.stream().filter(family -> !family.tests().getLast().isKnown()).toList();
+        List<ScaleFamily> larger = all.stream()
+                .filter(family -> !family.tests().getLast().isKnown())
+                .toList();
         return all.stream()
                 .filter(family ->
-                        larger.isEmpty()
-                                || larger.contains(family)
-                                || family.slowestMicros() >= TIMEABLE_MICROS)
+                        larger.isEmpty() || larger.contains(family) || family.slowestMicros() >= TIMEABLE_MICROS)
                 .sorted(Comparator.comparingLong(ScaleFamily::slowestMicros).reversed())
                 .toList();
     }
@@ -88,11 +81,7 @@ public final class GrowthMeter {
     /// @param stated growth of the time, by the candidate
     /// @param log of the verdict's own run, over the same cases
     public Optional<MeasuredComplexity> measure(
-            Problem problem,
-            Optional<Growth> stated,
-            Program program,
-            List<TestCase> cases,
-            RunLog log)
+            Problem problem, Optional<Growth> stated, Program program, List<TestCase> cases, RunLog log)
             throws IOException, InterruptedException {
         Growth expected = problem.complexity().time();
         List<ScaleFamily> families = slowestFirst(cases, log);
@@ -100,8 +89,9 @@ public final class GrowthMeter {
             return Optional.empty();
         }
         boolean more = stated.isPresent() && stated.get() != expected;
-        List<ScaleFamily> open =
-                families.stream().filter(family -> more || !isSettled(expected, family)).toList();
+        List<ScaleFamily> open = families.stream()
+                .filter(family -> more || !isSettled(expected, family))
+                .toList();
         Measured first = repeated(problem, stated, program, open.isEmpty() ? families : open);
         GrowthFit fit = first.alone().fit(expected);
         Optional<Statement> statement = first.together().check(stated);
@@ -117,17 +107,15 @@ public final class GrowthMeter {
     }
 
     private static boolean isRefuted(Optional<Statement> statement) {
-        return statement.filter(found -> found.outcome() == Statement.Outcome.REFUTED).isPresent();
+        return statement
+                .filter(found -> found.outcome() == Statement.Outcome.REFUTED)
+                .isPresent();
     }
 
     /// What two processes say of a statement: nothing that they don't agree on.
-    private static Optional<Statement> agreed(
-            Optional<Statement> first, Optional<Statement> second) {
-        return first.map(found ->
-                second.filter(other -> other.outcome() == found.outcome())
-                        .orElseGet(() ->
-                                new Statement(
-                                        found.stated(), Statement.Outcome.NOT_CLEAR, List.of())));
+    private static Optional<Statement> agreed(Optional<Statement> first, Optional<Statement> second) {
+        return first.map(found -> second.filter(other -> other.outcome() == found.outcome())
+                .orElseGet(() -> new Statement(found.stated(), Statement.Outcome.NOT_CLEAR, List.of())));
     }
 
     /// What was measured in a process.
@@ -136,14 +124,11 @@ public final class GrowthMeter {
     /// @param together those and the times of the verdict's own run, which makes two runs even
     ///   where the process had time for one; enough to answer a statement by
     private record Measured(Curves alone, Curves together) {
-        static Measured of(
-                List<ScaleFamily> families, List<SortedMap<Long, Long>> least, int rounds) {
+        static Measured of(List<ScaleFamily> families, List<SortedMap<Long, Long>> least, int rounds) {
             List<List<Sample>> together = new ArrayList<>();
             for (int i = 0; i < families.size(); i++) {
                 SortedMap<Long, Long> both = new TreeMap<>(least.get(i));
-                families.get(i)
-                        .samples()
-                        .forEach(each -> both.merge(each.size(), each.amount(), Math::min));
+                families.get(i).samples().forEach(each -> both.merge(each.size(), each.amount(), Math::min));
                 together.add(GrowthMeter.samples(both));
             }
             return new Measured(
@@ -163,8 +148,7 @@ public final class GrowthMeter {
         }
     }
 
-    private Measured repeated(
-            Problem problem, Optional<Growth> stated, Program program, List<ScaleFamily> families)
+    private Measured repeated(Problem problem, Optional<Growth> stated, Program program, List<ScaleFamily> families)
             throws IOException, InterruptedException {
         List<SortedMap<Long, Long>> least = new ArrayList<>();
         families.forEach(family -> least.add(new TreeMap<>()));
@@ -175,9 +159,7 @@ public final class GrowthMeter {
                 for (int i = 0; i < families.size(); i++) {
                     run(conversation, families.get(i).tests(), least.get(i));
                 }
-                boolean late =
-                        conversation.hasEnded()
-                                || spending.isOver(round < ROUNDS_MIN ? OVERDRAFT : 1);
+                boolean late = conversation.hasEnded() || spending.isOver(round < ROUNDS_MIN ? OVERDRAFT : 1);
                 if (late || round >= ROUNDS_MIN) {
                     Measured measured = Measured.of(families, least, round);
                     if (late || measured.isClear(problem.complexity().time(), stated)) {

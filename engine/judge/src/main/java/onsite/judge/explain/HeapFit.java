@@ -28,15 +28,15 @@ final class HeapFit {
 
     private HeapFit() {}
 
-    static GrowthFit of(
-            Growth expected, List<List<Weighed>> families, ToLongFunction<Weighed> bytes) {
+    static GrowthFit of(Growth expected, List<List<Weighed>> families, ToLongFunction<Weighed> bytes) {
         return of(expected, families, bytes, Evidence.WEIGHED);
     }
 
     /// The growth without the input. A constant can be 0 bytes, which no curve fits.
     static GrowthFit ofExtra(Growth expected, List<List<Weighed>> families) {
-        List<List<Weighed>> growing =
-                families.stream().filter(family -> !family.isEmpty() && !isFlat(family)).toList();
+        List<List<Weighed>> growing = families.stream()
+                .filter(family -> !family.isEmpty() && !isFlat(family))
+                .toList();
         if (!growing.isEmpty()) {
             return of(expected, growing, Weighed::extra, Evidence.EXTRA);
         }
@@ -50,25 +50,22 @@ final class HeapFit {
 
     private static boolean isFlat(List<Weighed> family) {
         Weighed last = family.getLast();
-        long added = last.extra() - family.get(Math.max(0, family.size() - FLAT_SIZES)).extra();
+        long added = last.extra()
+                - family.get(Math.max(0, family.size() - FLAT_SIZES)).extra();
         return added <= Math.min(FLAT_BYTES_MAX, last.test().size() / FLAT_ELEMENTS_PER_BYTE);
     }
 
     private static GrowthFit of(
-            Growth expected,
-            List<List<Weighed>> families,
-            ToLongFunction<Weighed> bytes,
-            Evidence evidence) {
+            Growth expected, List<List<Weighed>> families, ToLongFunction<Weighed> bytes, Evidence evidence) {
         List<List<Sample>> samples =
                 families.stream().map(family -> samples(family, bytes)).toList();
         GrowthFit fit = new Curves(samples, evidence).fit(expected);
         if (fit.measured().equals(Optional.of(expected)) || fit.isSlowerThan(expected)) {
             return fit;
         }
-        Optional<Growth> added =
-                new Curves(samples.stream().map(HeapFit::added).toList(), evidence)
-                        .fit(expected)
-                        .measured();
+        Optional<Growth> added = new Curves(samples.stream().map(HeapFit::added).toList(), evidence)
+                .fit(expected)
+                .measured();
         if (added.equals(Optional.of(expected))) {
             return new GrowthFit(added, fit.exponent(), fit.excess(), fit.samples());
         }
@@ -76,11 +73,10 @@ final class HeapFit {
     }
 
     private static List<Sample> samples(List<Weighed> family, ToLongFunction<Weighed> bytes) {
-        List<Sample> samples =
-                family.stream()
-                        .map(each -> new Sample(each.test().size(), bytes.applyAsLong(each)))
-                        .filter(sample -> sample.amount() > 0)
-                        .toList();
+        List<Sample> samples = family.stream()
+                .map(each -> new Sample(each.test().size(), bytes.applyAsLong(each)))
+                .filter(sample -> sample.amount() > 0)
+                .toList();
         return samples.subList(Math.max(0, samples.size() - SIZES_MAX), samples.size());
     }
 

@@ -83,16 +83,14 @@ final class HeapWeighing implements AutoCloseable {
     }
 
     private Optional<Weighed> weigh(TestCase test, int looks) throws InterruptedException {
-        if (conversation.weigh(test.input(), looks).orElse(null)
-                instanceof RunLog.Answered answered) {
+        if (conversation.weigh(test.input(), looks).orElse(null) instanceof RunLog.Answered answered) {
             Matcher weight = WEIGHT.matcher(answered.json());
             if (weight.matches()) {
-                return Optional.of(
-                        new Weighed(
-                                test,
-                                Long.parseLong(weight.group(1)),
-                                Long.parseLong(weight.group(2)),
-                                Long.parseLong(weight.group(3))));
+                return Optional.of(new Weighed(
+                        test,
+                        Long.parseLong(weight.group(1)),
+                        Long.parseLong(weight.group(2)),
+                        Long.parseLong(weight.group(3))));
             }
         }
         return Optional.empty();

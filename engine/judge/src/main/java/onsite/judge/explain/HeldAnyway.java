@@ -37,29 +37,24 @@ final class HeldAnyway {
 
     /// A short answer varies a lot by chance, but it can't outgrow the whole test.
     static Growth answer(Collection<List<TestCase>> families) {
-        return Collections.min(
-                List.of(growth(families, test -> test.expected().length()), growth(families)));
+        return Collections.min(List.of(growth(families, test -> test.expected().length()), growth(families)));
     }
 
     private static boolean reusesInput(Signature.Function function) {
         Type result = function.method().result();
         return switch (function.answer()) {
-            case Signature.Answer.Argument _,
-                    Signature.Answer.Prefix _,
-                    Signature.Answer.NodeOf _ ->
-                    true;
+            case Signature.Answer.Argument _, Signature.Answer.Prefix _, Signature.Answer.NodeOf _ -> true;
             case Signature.Answer.Copy _, Signature.Answer.RoundTrip _ -> false;
             case Signature.Answer.Returned _ ->
-                    result instanceof Type.Linked
-                            && function.method().parameters().stream()
-                                            .filter(each -> each.type().equals(result))
-                                            .count()
-                                    == 1;
+                result instanceof Type.Linked
+                        && function.method().parameters().stream()
+                                        .filter(each -> each.type().equals(result))
+                                        .count()
+                                == 1;
         };
     }
 
-    private static Growth growth(
-            Collection<List<TestCase>> families, ToIntFunction<TestCase> characters) {
+    private static Growth growth(Collection<List<TestCase>> families, ToIntFunction<TestCase> characters) {
         return families.stream()
                 .map(family -> growthOfOne(family, characters))
                 .max(Growth::compareTo)
@@ -72,8 +67,7 @@ final class HeldAnyway {
         if (characters.applyAsInt(last) <= NUMBER_CHARACTERS_MAX) {
             return Growth.CONSTANT;
         }
-        double factor =
-                (double) characters.applyAsInt(last) / Math.max(1, characters.applyAsInt(first));
+        double factor = (double) characters.applyAsInt(last) / Math.max(1, characters.applyAsInt(first));
         double power = Math.log(factor) / Math.log((double) last.size() / first.size());
         if (last.size() <= EXPONENTIAL_SIZE_MAX && power >= EXPONENTIAL_POWER_MIN) {
             return Growth.EXPONENTIAL;

@@ -42,33 +42,26 @@ final class Labels {
         }
         for (int columns : new int[] {2, Integer.MAX_VALUE}) {
             for (long label : labels) {
-                smaller.addAll(
-                        counted(
+                smaller.addAll(counted(
+                        parameters,
+                        relabelled(
+                                parameters,
+                                input,
+                                table,
+                                columns,
+                                without(input.get(table), label, columns),
+                                other -> other > label ? other - 1 : other)));
+                for (long into : labels) {
+                    if (into < label) {
+                        smaller.addAll(counted(
                                 parameters,
                                 relabelled(
                                         parameters,
                                         input,
                                         table,
                                         columns,
-                                        without(input.get(table), label, columns),
-                                        other -> other > label ? other - 1 : other)));
-                for (long into : labels) {
-                    if (into < label) {
-                        smaller.addAll(
-                                counted(
-                                        parameters,
-                                        relabelled(
-                                                parameters,
-                                                input,
-                                                table,
-                                                columns,
-                                                joined(input.get(table), label, into, columns),
-                                                other ->
-                                                        other == label
-                                                                ? into
-                                                                : other > label
-                                                                        ? other - 1
-                                                                        : other)));
+                                        joined(input.get(table), label, into, columns),
+                                        other -> other == label ? into : other > label ? other - 1 : other)));
                     }
                 }
             }
@@ -77,21 +70,16 @@ final class Labels {
     }
 
     private static JsonNode without(JsonNode rows, long label, int columns) {
-        return Json.list(
-                rows.valueStream()
-                        .filter(row ->
-                                row.valueStream()
-                                        .limit(columns)
-                                        .noneMatch(each -> each.longValue() == label))
-                        .toList());
+        return Json.list(rows.valueStream()
+                .filter(row -> row.valueStream().limit(columns).noneMatch(each -> each.longValue() == label))
+                .toList());
     }
 
     /// Without the rows that would join a node to itself.
     private static JsonNode joined(JsonNode rows, long label, long into, int columns) {
-        return Json.list(
-                rows.valueStream()
-                        .filter(row -> row.size() < 2 || columns > 2 || !isPair(row, label, into))
-                        .toList());
+        return Json.list(rows.valueStream()
+                .filter(row -> row.size() < 2 || columns > 2 || !isPair(row, label, into))
+                .toList());
     }
 
     private static boolean isPair(JsonNode row, long a, long b) {
@@ -119,11 +107,10 @@ final class Labels {
         JsonNode result = Json.with(input, table, relabelled);
         for (int i = 0; i < input.size(); i++) {
             if (parameters.get(i).type() == Type.Scalar.INT) {
-                result =
-                        Json.with(
-                                result,
-                                i,
-                                Json.number(relabelling.applyAsLong(input.get(i).longValue())));
+                result = Json.with(
+                        result,
+                        i,
+                        Json.number(relabelling.applyAsLong(input.get(i).longValue())));
             }
         }
         return result;

@@ -17,10 +17,7 @@ record Line(double slope, double deviation, double scatter) {
 
     /// Through the logarithms of amounts, as far as they are above `takenAway`.
     static Line through(
-            List<Sample> samples,
-            ToDoubleFunction<Sample> doubt,
-            ToDoubleFunction<Sample> takenAway,
-            Axis axis) {
+            List<Sample> samples, ToDoubleFunction<Sample> doubt, ToDoubleFunction<Sample> takenAway, Axis axis) {
         int n = samples.size();
         double[] x = new double[n];
         double[] y = new double[n];
@@ -28,9 +25,7 @@ record Line(double slope, double deviation, double scatter) {
         for (int i = 0; i < n; i++) {
             Sample sample = samples.get(i);
             x[i] = axis.of((double) sample.size());
-            y[i] =
-                    Math.log(Math.max(1.0, (double) sample.amount()))
-                            - takenAway.applyAsDouble(sample);
+            y[i] = Math.log(Math.max(1.0, (double) sample.amount())) - takenAway.applyAsDouble(sample);
             weight[i] = Math.pow(doubt.applyAsDouble(sample), -2);
         }
         double total = Arrays.stream(weight).sum();

@@ -21,30 +21,26 @@ import onsite.judge.source.SourceText;
 /// between, nobody's claim is confirmed.
 public final class LogFactor {
     /// Each class without the factor, and the one with it.
-    private static final Map<Growth, Growth> WITH =
-            Map.of(
-                    Growth.CONSTANT, Growth.LOGARITHMIC,
-                    Growth.LINEAR, Growth.LINEARITHMIC,
-                    Growth.QUADRATIC, Growth.QUADRATIC_LOG);
+    private static final Map<Growth, Growth> WITH = Map.of(
+            Growth.CONSTANT, Growth.LOGARITHMIC,
+            Growth.LINEAR, Growth.LINEARITHMIC,
+            Growth.QUADRATIC, Growth.QUADRATIC_LOG);
 
     /// Sorting, and structures that keep their elements in order.
     private static final Pattern ORDER =
-            Pattern.compile(
-                    "(?i)sort|heap|PriorityQueue|Tree(?:Map|Set)|SkipList|bisect|binarySearch");
+            Pattern.compile("(?i)sort|heap|PriorityQueue|Tree(?:Map|Set)|SkipList|bisect|binarySearch");
 
     /// What halves, doubles, or goes from digit to digit.
     private static final Pattern HALVING =
-            Pattern.compile(
-                    "/=?\\s*\\(?\\w|>>|<<|\\*=|\\*\\s*2\\b|\\b2\\s*\\*|(?i)\\blog|bit_?length|oneBit|"
-                            + "Zeros\\(|&\\s*\\(?\\s*-|sort\\.Search");
+            Pattern.compile("/=?\\s*\\(?\\w|>>|<<|\\*=|\\*\\s*2\\b|\\b2\\s*\\*|(?i)\\blog|bit_?length|oneBit|"
+                    + "Zeros\\(|&\\s*\\(?\\s*-|sort\\.Search");
 
     private static final Pattern SORTED =
-            Pattern.compile(
-                    "(?:Arrays|Collections)\\.sort\\(\\s*(\\w+)\\s*(?:\\)|,\\s*(?:\\(|\\w+\\s*->|[A-Z]))"
-                            + "|\\bsort\\.(?:Ints|Strings|Slice|SliceStable)\\(\\s*(\\w+)\\s*[,)]"
-                            + "|\\bslices\\.Sort\\w*\\(\\s*(\\w+)\\s*[,)]"
-                            + "|\\bsorted\\(\\s*(\\w+)\\s*[,)]"
-                            + "|\\b(\\w+)\\.sort\\(");
+            Pattern.compile("(?:Arrays|Collections)\\.sort\\(\\s*(\\w+)\\s*(?:\\)|,\\s*(?:\\(|\\w+\\s*->|[A-Z]))"
+                    + "|\\bsort\\.(?:Ints|Strings|Slice|SliceStable)\\(\\s*(\\w+)\\s*[,)]"
+                    + "|\\bslices\\.Sort\\w*\\(\\s*(\\w+)\\s*[,)]"
+                    + "|\\bsorted\\(\\s*(\\w+)\\s*[,)]"
+                    + "|\\b(\\w+)\\.sort\\(");
 
     private final SourceText source;
 
@@ -68,11 +64,9 @@ public final class LogFactor {
     }
 
     /// What can be said of a complexity after a look at the code.
-    public static MeasuredComplexity settled(
-            MeasuredComplexity found, Submission submission, Parameters parameters) {
-        boolean open =
-                found.measured().filter(LogFactor::hasTwin).isPresent()
-                        || found.statement().filter(each -> !each.others().isEmpty()).isPresent();
+    public static MeasuredComplexity settled(MeasuredComplexity found, Submission submission, Parameters parameters) {
+        boolean open = found.measured().filter(LogFactor::hasTwin).isPresent()
+                || found.statement().filter(each -> !each.others().isEmpty()).isPresent();
         if (!open) {
             return found;
         }
@@ -109,8 +103,7 @@ public final class LogFactor {
                 .orElse(growth);
     }
 
-    private static Statement settled(
-            Statement statement, Growth expected, boolean sorts, boolean could) {
+    private static Statement settled(Statement statement, Growth expected, boolean sorts, boolean could) {
         Growth stated = statement.stated();
         if (statement.outcome() != Outcome.CONFIRMED || statement.others().isEmpty()) {
             return statement;
@@ -128,10 +121,9 @@ public final class LogFactor {
         } else if (stated == expected && stated != least) {
             truth = Optional.of(stated); // the package and the code both say so
         }
-        return truth.map(growth ->
-                        growth == stated
-                                ? new Statement(stated, Outcome.CONFIRMED, List.of())
-                                : new Statement(stated, Outcome.REFUTED, List.of(growth)))
+        return truth.map(growth -> growth == stated
+                        ? new Statement(stated, Outcome.CONFIRMED, List.of())
+                        : new Statement(stated, Outcome.REFUTED, List.of(growth)))
                 .orElseGet(() -> new Statement(stated, Outcome.NOT_CLEAR, List.of(twin)));
     }
 
@@ -151,7 +143,9 @@ public final class LogFactor {
     }
 
     private static boolean isRecursive(SourceText.Function function) {
-        return Pattern.compile("\\b" + function.name() + "\\s*\\(").matcher(function.body()).find();
+        return Pattern.compile("\\b" + function.name() + "\\s*\\(")
+                .matcher(function.body())
+                .find();
     }
 
     private boolean sortsAParameter(Parameters parameters) {

@@ -61,11 +61,10 @@ public final class MemoryMeter {
         if (families.isEmpty()) {
             return Optional.empty();
         }
-        var subject =
-                new Subject(
-                        problem,
-                        program,
-                        cases.stream().filter(TestCase::isSmall).limit(REHEARSALS).toList());
+        var subject = new Subject(
+                problem,
+                program,
+                cases.stream().filter(TestCase::isSmall).limit(REHEARSALS).toList());
         List<List<TestCase>> sizes = new ArrayList<>();
         for (List<TestCase> family : families) {
             List<TestCase> more = new ArrayList<>(smaller.of(problem, family, SMALLER_SIZES));
@@ -78,11 +77,7 @@ public final class MemoryMeter {
     }
 
     private Optional<MeasuredMemory> conclude(
-            Subject subject,
-            List<List<TestCase>> sizes,
-            Growth least,
-            Growth expected,
-            Duration budget)
+            Subject subject, List<List<TestCase>> sizes, Growth least, Growth expected, Duration budget)
             throws IOException, InterruptedException {
         List<List<Weighed>> weighed = new ArrayList<>();
         Duration left;
@@ -104,29 +99,23 @@ public final class MemoryMeter {
             return conclude(subject, sizes, least, expected, budget.multipliedBy(PATIENCE));
         }
         Kind kind = isExact ? Kind.HELD : Kind.ALLOCATED;
-        MeasuredMemory total =
-                isExact || most.measured().equals(Optional.of(least))
-                        ? memory(expected, most, kind)
-                        : lookedAt(subject, weighed, expected, most, left);
+        MeasuredMemory total = isExact || most.measured().equals(Optional.of(least))
+                ? memory(expected, most, kind)
+                : lookedAt(subject, weighed, expected, most, left);
         return Optional.of(total.withExtra(extra(subject.problem(), sizes, weighed, kind, total)));
     }
 
     /// Garbage counts as allocated. So Java and Go are only said to need more than expected if the
     /// total grows like that, too.
     private static MeasuredMemory extra(
-            Problem problem,
-            List<List<TestCase>> sizes,
-            List<List<Weighed>> weighed,
-            Kind kind,
-            MeasuredMemory total) {
+            Problem problem, List<List<TestCase>> sizes, List<List<Weighed>> weighed, Kind kind, MeasuredMemory total) {
         Growth space = problem.complexity().space();
         Growth answer = HeldAnyway.answer(problem.signature(), sizes);
         Growth expected = space.compareTo(answer) > 0 ? space : answer;
         GrowthFit fit = HeapFit.ofExtra(expected, weighed);
-        boolean mayBeGarbage =
-                kind == Kind.ALLOCATED
-                        && fit.isSlowerThan(expected)
-                        && !fit.measured().equals(total.measured());
+        boolean mayBeGarbage = kind == Kind.ALLOCATED
+                && fit.isSlowerThan(expected)
+                && !fit.measured().equals(total.measured());
         boolean needsNoAnswer = fit.measured().isPresent() && !fit.isSlowerThan(space);
         return memory(needsNoAnswer ? space : expected, mayBeGarbage ? fit.notClear() : fit, kind);
     }
@@ -135,28 +124,19 @@ public final class MemoryMeter {
     ///
     /// @param left of the budget
     private MeasuredMemory lookedAt(
-            Subject subject,
-            List<List<Weighed>> weighed,
-            Growth expected,
-            GrowthFit most,
-            Duration left)
+            Subject subject, List<List<Weighed>> weighed, Growth expected, GrowthFit most, Duration left)
             throws IOException, InterruptedException {
         List<TestCase> large = largest(weighed);
         GrowthFit live = live(subject, large, expected, left);
-        boolean certain =
-                live.isSlowerThan(expected)
-                        ? live(subject, large, expected, budget).measured().equals(live.measured())
-                        : live.measured().isPresent() && live.measured().equals(most.measured());
-        return certain
-                ? memory(expected, live, Kind.HELD)
-                : memory(expected, most.notClear(), Kind.ALLOCATED);
+        boolean certain = live.isSlowerThan(expected)
+                ? live(subject, large, expected, budget).measured().equals(live.measured())
+                : live.measured().isPresent() && live.measured().equals(most.measured());
+        return certain ? memory(expected, live, Kind.HELD) : memory(expected, most.notClear(), Kind.ALLOCATED);
     }
 
-    private HeapWeighing weighing(Subject subject, Duration most)
-            throws IOException, InterruptedException {
-        var weighing =
-                new HeapWeighing(
-                        runner.converse(subject.program(), subject.problem().limits(), most), most);
+    private HeapWeighing weighing(Subject subject, Duration most) throws IOException, InterruptedException {
+        var weighing = new HeapWeighing(
+                runner.converse(subject.program(), subject.problem().limits(), most), most);
         weighing.rehearse(subject.rehearsals());
         return weighing;
     }
@@ -173,10 +153,7 @@ public final class MemoryMeter {
     /// not to be blurred by other objects of the process.
     private static List<TestCase> largest(List<List<Weighed>> families) {
         List<TestCase> tests =
-                families.stream()
-                        .max(Comparator.comparingLong(MemoryMeter::most))
-                        .orElse(List.of())
-                        .stream()
+                families.stream().max(Comparator.comparingLong(MemoryMeter::most)).orElse(List.of()).stream()
                         .filter(each -> each.allocated() >= BYTES_TO_LOOK_AT)
                         .map(Weighed::test)
                         .toList();
@@ -191,7 +168,8 @@ public final class MemoryMeter {
         Map<String, List<TestCase>> families = new LinkedHashMap<>();
         for (TestCase test : cases) {
             if (test.kind() == TestCase.Kind.SCALE) {
-                families.computeIfAbsent(test.family(), name -> new ArrayList<>()).add(test);
+                families.computeIfAbsent(test.family(), name -> new ArrayList<>())
+                        .add(test);
             }
         }
         return families.values();

@@ -27,34 +27,27 @@ final class Numbers {
     Numbers(JsonNode input, boolean calls) {
         this.input = input;
         this.calls = calls;
-        JsonNode unchanged =
-                Json.mapped(
-                        input,
-                        calls,
-                        value -> {
-                            if (value.isNumber()) {
-                                numbers.add(value);
-                            }
-                            return value;
-                        });
+        JsonNode unchanged = Json.mapped(input, calls, value -> {
+            if (value.isNumber()) {
+                numbers.add(value);
+            }
+            return value;
+        });
         assert unchanged.equals(input);
     }
 
     /// Alone and all equal ones together.
     List<JsonNode> simpler() {
         var simpler = new ArrayList<JsonNode>();
-        Set<Double> distinct =
-                new TreeSet<>(java.util.Comparator.comparingDouble(v -> -Math.abs(v)));
+        Set<Double> distinct = new TreeSet<>(java.util.Comparator.comparingDouble(v -> -Math.abs(v)));
         numbers.forEach(number -> distinct.add(number.doubleValue()));
         simpler.add(ranked(0));
         simpler.add(ranked(1));
-        distinct.stream()
-                .limit(DISTINCT_MAX)
-                .forEach(value -> {
-                    for (double lower : lower(value)) {
-                        simpler.add(replaced(Map.of(value, lower)));
-                    }
-                });
+        distinct.stream().limit(DISTINCT_MAX).forEach(value -> {
+            for (double lower : lower(value)) {
+                simpler.add(replaced(Map.of(value, lower)));
+            }
+        });
         for (int place = 0; place < numbers.size() && numbers.size() <= EACH_OF_MAX; place++) {
             for (double lower : lower(numbers.get(place).doubleValue())) {
                 simpler.add(changed(Map.of(place, lower)));
@@ -110,24 +103,18 @@ final class Numbers {
     }
 
     private JsonNode replaced(Map<Double, Double> changes) {
-        return Json.mapped(
-                input,
-                calls,
-                value -> {
-                    Double change = value.isNumber() ? changes.get(value.doubleValue()) : null;
-                    return change == null ? value : number(value, change);
-                });
+        return Json.mapped(input, calls, value -> {
+            Double change = value.isNumber() ? changes.get(value.doubleValue()) : null;
+            return change == null ? value : number(value, change);
+        });
     }
 
     private JsonNode changed(Map<Integer, Double> changes) {
         int[] place = {0};
-        return Json.mapped(
-                input,
-                calls,
-                value -> {
-                    Double change = value.isNumber() ? changes.get(place[0]++) : null;
-                    return change == null ? value : number(value, change);
-                });
+        return Json.mapped(input, calls, value -> {
+            Double change = value.isNumber() ? changes.get(place[0]++) : null;
+            return change == null ? value : number(value, change);
+        });
     }
 
     /// Longs beyond what a double tells apart are only ever replaced by smaller ones.

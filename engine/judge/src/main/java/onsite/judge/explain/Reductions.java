@@ -73,18 +73,18 @@ final class Reductions {
         var smaller = new ArrayList<JsonNode>();
         switch (signature) {
             case Signature.Function function ->
-                    smaller.addAll(arguments(function.method().parameters(), input, 0, subsets));
+                smaller.addAll(arguments(function.method().parameters(), input, 0, subsets));
             case Signature.ClassOf type -> {
                 for (BitSet kept : subsets.apply(input.size() - 1)) {
                     smaller.add(Json.kept(input, kept, 1));
                 }
-                for (JsonNode constructor :
-                        arguments(type.constructor(), input.get(0), 0, subsets)) {
+                for (JsonNode constructor : arguments(type.constructor(), input.get(0), 0, subsets)) {
                     smaller.add(Json.with(input, 0, constructor));
                 }
                 for (int i = 1; i < input.size() && input.size() <= COMBINED_OF_MAX; i++) {
-                    List<Parameter> parameters =
-                            type.method(input.get(i).get(0).textValue()).orElseThrow().parameters();
+                    List<Parameter> parameters = type.method(input.get(i).get(0).textValue())
+                            .orElseThrow()
+                            .parameters();
                     for (JsonNode call : arguments(parameters, input.get(i), 1, subsets)) {
                         smaller.add(Json.with(input, i, call));
                     }
@@ -95,14 +95,10 @@ final class Reductions {
     }
 
     private static List<JsonNode> arguments(
-            List<Parameter> parameters,
-            JsonNode list,
-            int skipped,
-            IntFunction<List<BitSet>> subsets) {
+            List<Parameter> parameters, JsonNode list, int skipped, IntFunction<List<BitSet>> subsets) {
         var smaller = new ArrayList<JsonNode>();
         for (int i = 0; i < parameters.size(); i++) {
-            for (JsonNode value :
-                    Smaller.of(parameters.get(i).type(), list.get(i + skipped), subsets)) {
+            for (JsonNode value : Smaller.of(parameters.get(i).type(), list.get(i + skipped), subsets)) {
                 smaller.add(Json.with(list, i + skipped, value));
             }
         }

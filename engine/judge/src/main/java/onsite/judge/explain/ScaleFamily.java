@@ -32,15 +32,13 @@ record ScaleFamily(String name, List<TestCase> tests, List<Sample> samples) {
                 String family = test.family();
                 tests.computeIfAbsent(family, missing -> new ArrayList<>()).add(test);
                 List<Sample> known = samples.computeIfAbsent(family, missing -> new ArrayList<>());
-                if (i < log.outcomes().size()
-                        && log.outcomes().get(i) instanceof RunLog.Answered answered) {
+                if (i < log.outcomes().size() && log.outcomes().get(i) instanceof RunLog.Answered answered) {
                     known.add(new Sample(test.size(), answered.cpuMicros()));
                 }
             }
         }
         var families = new ArrayList<ScaleFamily>();
-        tests.forEach((name, each) ->
-                families.add(new ScaleFamily(name, each, samples.getOrDefault(name, List.of()))));
+        tests.forEach((name, each) -> families.add(new ScaleFamily(name, each, samples.getOrDefault(name, List.of()))));
         return families;
     }
 

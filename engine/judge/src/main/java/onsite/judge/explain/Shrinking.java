@@ -60,9 +60,7 @@ final class Shrinking {
     }
 
     static boolean isSimpler(Signature signature, String input, String other) {
-        return Simplicity.of(signature, parsed(input))
-                        .compareTo(Simplicity.of(signature, parsed(other)))
-                < 0;
+        return Simplicity.of(signature, parsed(input)).compareTo(Simplicity.of(signature, parsed(other))) < 0;
     }
 
     /// The simplest of several inputs comes first.
@@ -119,8 +117,7 @@ final class Shrinking {
     }
 
     /// A piece of a long input that fails, too: of several the smallest, as far as they were tried.
-    private Optional<Found> piece(JsonNode input)
-            throws IOException, InterruptedException, PackageFault {
+    private Optional<Found> piece(JsonNode input) throws IOException, InterruptedException, PackageFault {
         Simplicity bound = Simplicity.of(signature, input);
         var batch = new TreeSet<Simplicity>();
         long characters = 0;
@@ -145,8 +142,7 @@ final class Shrinking {
         return simplest(List.copyOf(batch));
     }
 
-    private Optional<Found> simplest(List<Simplicity> guesses)
-            throws IOException, InterruptedException, PackageFault {
+    private Optional<Found> simplest(List<Simplicity> guesses) throws IOException, InterruptedException, PackageFault {
         List<Optional<Trial.Failing>> outcomes =
                 trial.of(guesses.stream().map(Simplicity::text).toList());
         for (int i = 0; i < outcomes.size(); i++) {
@@ -165,8 +161,7 @@ final class Shrinking {
         for (JsonNode guess : reductions.of(input, stage)) {
             if (Values.inputMismatch(signature, guess).isEmpty()) {
                 Simplicity simplicity = Simplicity.of(signature, guess);
-                if (simplicity.compareTo(bound) < 0
-                        && !tried.contains(fingerprint(simplicity.text()))) {
+                if (simplicity.compareTo(bound) < 0 && !tried.contains(fingerprint(simplicity.text()))) {
                     ordered.add(simplicity);
                 }
             }
@@ -186,11 +181,9 @@ final class Shrinking {
     }
 
     private static List<Simplicity> thinned(List<Simplicity> guesses) {
-        long characters = guesses.stream().mapToLong(guess -> guess.text().length()).sum();
-        double tooMany =
-                Math.max(
-                        (double) guesses.size() / GUESSES_MAX,
-                        (double) characters / CHARACTERS_MAX);
+        long characters =
+                guesses.stream().mapToLong(guess -> guess.text().length()).sum();
+        double tooMany = Math.max((double) guesses.size() / GUESSES_MAX, (double) characters / CHARACTERS_MAX);
         if (tooMany <= 1) {
             return guesses;
         }

@@ -15,18 +15,16 @@ import onsite.exercise.Type;
 /// @param weight of the single values: near to zero before far from it, `a` before `z`
 /// @param crookedness of the single values, where they weigh the same: round before crooked,
 ///   positive before negative
-record Simplicity(int size, double weight, int crookedness, String text)
-        implements Comparable<Simplicity> {
-    private static final Comparator<Simplicity> ORDER =
-            Comparator.comparingInt((Simplicity simplicity) -> simplicity.size())
-                    .thenComparingDouble(simplicity -> simplicity.weight())
-                    .thenComparingInt(simplicity -> simplicity.crookedness())
-                    .thenComparingInt(simplicity -> simplicity.text().length())
-                    .thenComparing(Simplicity::text);
+record Simplicity(int size, double weight, int crookedness, String text) implements Comparable<Simplicity> {
+    private static final Comparator<Simplicity> ORDER = Comparator.comparingInt(
+                    (Simplicity simplicity) -> simplicity.size())
+            .thenComparingDouble(simplicity -> simplicity.weight())
+            .thenComparingInt(simplicity -> simplicity.crookedness())
+            .thenComparingInt(simplicity -> simplicity.text().length())
+            .thenComparing(Simplicity::text);
 
     static Simplicity of(Signature signature, JsonNode input) {
-        return new Simplicity(
-                size(signature, input), weight(input), crookedness(input), input.toString());
+        return new Simplicity(size(signature, input), weight(input), crookedness(input), input.toString());
     }
 
     @Override
@@ -47,7 +45,8 @@ record Simplicity(int size, double weight, int crookedness, String text)
                 int size = containers(type.constructor(), input.get(0), 0);
                 for (int i = 1; i < input.size(); i++) {
                     JsonNode call = input.get(i);
-                    Signature.Method method = type.method(call.get(0).textValue()).orElseThrow();
+                    Signature.Method method =
+                            type.method(call.get(0).textValue()).orElseThrow();
                     size += 1 + containers(method.parameters(), call, 1);
                 }
                 yield size;
@@ -67,17 +66,16 @@ record Simplicity(int size, double weight, int crookedness, String text)
     static int size(Type type, JsonNode value) {
         return switch (type) {
             case Type.Scalar scalar ->
-                    scalar == Type.Scalar.STRING ? value.textValue().length() : 1;
+                scalar == Type.Scalar.STRING ? value.textValue().length() : 1;
             case Type.ArrayOf(Type element) -> elements(element, value);
             case Type.ListOf(Type element) -> elements(element, value);
             case Type.Linked linked ->
-                    switch (linked) {
-                        case LIST_NODE ->
-                                value.isObject() ? value.get("values").size() : value.size();
-                        case TREE_NODE ->
-                                (int) value.valueStream().filter(JsonNode::isNumber).count();
-                        case GRAPH_NODE, RANDOM_NODE -> value.size();
-                    };
+                switch (linked) {
+                    case LIST_NODE -> value.isObject() ? value.get("values").size() : value.size();
+                    case TREE_NODE ->
+                        (int) value.valueStream().filter(JsonNode::isNumber).count();
+                    case GRAPH_NODE, RANDOM_NODE -> value.size();
+                };
             case Type.Nothing nothing -> 0;
         };
     }
@@ -96,7 +94,10 @@ record Simplicity(int size, double weight, int crookedness, String text)
             return weight(value.doubleValue());
         }
         if (value.isTextual()) {
-            return value.textValue().chars().mapToDouble(Simplicity::weightOfCharacter).sum();
+            return value.textValue()
+                    .chars()
+                    .mapToDouble(Simplicity::weightOfCharacter)
+                    .sum();
         }
         if (value.isBoolean()) {
             return value.booleanValue() ? 1 : 0;
@@ -129,8 +130,7 @@ record Simplicity(int size, double weight, int crookedness, String text)
 
     private static int crookedness(JsonNode value) {
         if (value.isNumber()) {
-            return value.decimalValue().stripTrailingZeros().precision()
-                    + (value.doubleValue() < 0 ? 1 : 0);
+            return value.decimalValue().stripTrailingZeros().precision() + (value.doubleValue() < 0 ? 1 : 0);
         }
         int crookedness = 0;
         for (JsonNode each : value) {

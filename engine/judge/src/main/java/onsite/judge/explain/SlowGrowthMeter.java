@@ -57,11 +57,10 @@ public final class SlowGrowthMeter {
             return Optional.empty();
         }
         boolean scaled = failed.isSized();
-        ScaleFamily family =
-                families.stream()
-                        .filter(each -> each.name().equals(failed.family()))
-                        .findFirst()
-                        .orElse(families.getFirst());
+        ScaleFamily family = families.stream()
+                .filter(each -> each.name().equals(failed.family()))
+                .findFirst()
+                .orElse(families.getFirst());
         SortedMap<Long, Long> least = new TreeMap<>();
         family.samples().forEach(each -> least.put(each.size(), each.amount()));
         var sizes = new ArrayList<>(smaller.of(problem, family.tests(), SMALLER_SIZES));

@@ -16,17 +16,16 @@ final class Smaller {
     /// @param subsets which elements to keep of a sequence, given how long it is
     static List<JsonNode> of(Type type, JsonNode value, IntFunction<List<BitSet>> subsets) {
         return switch (type) {
-            case Type.Scalar scalar ->
-                    scalar == Type.Scalar.STRING ? strings(value.textValue(), subsets) : List.of();
+            case Type.Scalar scalar -> scalar == Type.Scalar.STRING ? strings(value.textValue(), subsets) : List.of();
             case Type.ArrayOf(Type element) -> sequences(element, value, subsets);
             case Type.ListOf(Type element) -> sequences(element, value, subsets);
             case Type.Linked linked ->
-                    switch (linked) {
-                        case LIST_NODE -> lists(value, subsets);
-                        case TREE_NODE -> Trees.smaller(value, subsets);
-                        case GRAPH_NODE -> Graphs.smaller(value, subsets);
-                        case RANDOM_NODE -> randomLists(value, subsets);
-                    };
+                switch (linked) {
+                    case LIST_NODE -> lists(value, subsets);
+                    case TREE_NODE -> Trees.smaller(value, subsets);
+                    case GRAPH_NODE -> Graphs.smaller(value, subsets);
+                    case RANDOM_NODE -> randomLists(value, subsets);
+                };
             case Type.Nothing nothing -> List.of();
         };
     }
@@ -39,8 +38,7 @@ final class Smaller {
         return smaller;
     }
 
-    private static List<JsonNode> sequences(
-            Type element, JsonNode value, IntFunction<List<BitSet>> subsets) {
+    private static List<JsonNode> sequences(Type element, JsonNode value, IntFunction<List<BitSet>> subsets) {
         var smaller = new ArrayList<JsonNode>();
         for (BitSet kept : subsets.apply(value.size())) {
             smaller.add(Json.kept(value, kept, 0));
@@ -59,17 +57,15 @@ final class Smaller {
 
     /// Of a table, the same places of every row.
     private static List<JsonNode> columns(JsonNode table, IntFunction<List<BitSet>> subsets) {
-        boolean rectangular =
-                table.size() > 1
-                        && table.valueStream()
-                                .allMatch(
-                                        row -> row.isArray() && row.size() == table.get(0).size());
+        boolean rectangular = table.size() > 1
+                && table.valueStream()
+                        .allMatch(row ->
+                                row.isArray() && row.size() == table.get(0).size());
         var smaller = new ArrayList<JsonNode>();
         if (rectangular) {
             for (BitSet kept : subsets.apply(table.get(0).size())) {
-                smaller.add(
-                        Json.list(
-                                table.valueStream().map(row -> Json.kept(row, kept, 0)).toList()));
+                smaller.add(Json.list(
+                        table.valueStream().map(row -> Json.kept(row, kept, 0)).toList()));
             }
         }
         return smaller;
@@ -100,9 +96,8 @@ final class Smaller {
     private static List<JsonNode> randomLists(JsonNode pairs, IntFunction<List<BitSet>> subsets) {
         var smaller = new ArrayList<JsonNode>();
         for (BitSet kept : subsets.apply(pairs.size())) {
-            smaller.add(
-                    Json.list(
-                            kept.stream().mapToObj(i -> renumbered(pairs.get(i), kept)).toList()));
+            smaller.add(Json.list(
+                    kept.stream().mapToObj(i -> renumbered(pairs.get(i), kept)).toList()));
         }
         return smaller;
     }

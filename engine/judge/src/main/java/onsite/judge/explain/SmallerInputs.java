@@ -37,8 +37,7 @@ public record SmallerInputs(Authors authors, TestSets sets) {
             int n = size;
             Optional<String> input = authors.ask(problem, author -> author.scaled(name, n));
             if (input.isPresent()) {
-                tests.addFirst(
-                        new TestCase(TestCase.Kind.SCALE, name + " n=" + n, n, input.get(), ""));
+                tests.addFirst(new TestCase(TestCase.Kind.SCALE, name + " n=" + n, n, input.get(), ""));
             }
         }
         return tests;

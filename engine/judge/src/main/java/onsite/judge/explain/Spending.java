@@ -21,8 +21,7 @@ final class Spending {
 
     /// @param times how many times the budget may be spent
     boolean isOver(double times) {
-        return System.nanoTime() - began > WALL_TO_CPU_MAX * times * budgetNanos
-                || cpuNanos() > times * budgetNanos;
+        return System.nanoTime() - began > WALL_TO_CPU_MAX * times * budgetNanos || cpuNanos() > times * budgetNanos;
     }
 
     long cpuNanos() {

@@ -35,16 +35,15 @@ final class StatedGrowth {
 
     static Statement check(Growth stated, Curves curves) {
         Outcome outcome = outcome(stated, curves);
-        List<Growth> others =
-                switch (outcome) {
-                    case CONFIRMED ->
-                            Stream.of(Growth.values())
-                                    .filter(each -> each != stated)
-                                    .filter(each -> outcome(each, curves) == Outcome.CONFIRMED)
-                                    .toList();
-                    case REFUTED -> instead(stated, curves).stream().toList();
-                    case NOT_CLEAR -> List.of();
-                };
+        List<Growth> others = switch (outcome) {
+            case CONFIRMED ->
+                Stream.of(Growth.values())
+                        .filter(each -> each != stated)
+                        .filter(each -> outcome(each, curves) == Outcome.CONFIRMED)
+                        .toList();
+            case REFUTED -> instead(stated, curves).stream().toList();
+            case NOT_CLEAR -> List.of();
+        };
         return new Statement(stated, outcome, others);
     }
 
@@ -53,15 +52,15 @@ final class StatedGrowth {
             return Outcome.REFUTED;
         }
         List<GrowthFit> fits = curves.fits(stated);
-        List<GrowthFit> contradicting =
-                fits.stream().filter(fit -> contradicts(fit, stated, curves.evidence())).toList();
+        List<GrowthFit> contradicting = fits.stream()
+                .filter(fit -> contradicts(fit, stated, curves.evidence()))
+                .toList();
         boolean inAll = !fits.isEmpty() && contradicting.size() == fits.size();
         if (inAll || contradicting.stream().anyMatch(fit -> fit.isSlowerThan(stated))) {
             return Outcome.REFUTED;
         }
-        boolean shown =
-                fits.stream().anyMatch(fit -> fit.measured().equals(Optional.of(stated)))
-                        && fits.stream().noneMatch(GrowthFit::isDoubtful);
+        boolean shown = fits.stream().anyMatch(fit -> fit.measured().equals(Optional.of(stated)))
+                && fits.stream().noneMatch(GrowthFit::isDoubtful);
         return shown ? Outcome.CONFIRMED : Outcome.NOT_CLEAR;
     }
 
@@ -79,8 +78,7 @@ final class StatedGrowth {
     private static boolean isImpossible(Growth stated, Curves curves) {
         return !curves.slowestFirst().isEmpty()
                 && curves.slowestFirst().stream()
-                        .allMatch(family ->
-                                family.stream().anyMatch(sample -> isImpossible(stated, sample)));
+                        .allMatch(family -> family.stream().anyMatch(sample -> isImpossible(stated, sample)));
     }
 
     private static boolean isImpossible(Growth stated, Sample sample) {
@@ -88,8 +86,7 @@ final class StatedGrowth {
             return sample.size() > EXPONENTIAL_SIZE_MAX;
         }
         double micros = sample.amount() + 1.0; // times are cut to whole ones
-        return stated.logOfSteps((double) sample.size())
-                > Math.log(STEPS_PER_MICRO_MAX) + Math.log(micros);
+        return stated.logOfSteps((double) sample.size()) > Math.log(STEPS_PER_MICRO_MAX) + Math.log(micros);
     }
 
     /// The class that fits instead of what was stated; of several the one with the least excess.
@@ -100,6 +97,7 @@ final class StatedGrowth {
         }
         return Stream.of(Growth.values())
                 .filter(each -> each != stated && outcome(each, curves) == Outcome.CONFIRMED)
-                .min(Comparator.comparingDouble(each -> Math.abs(curves.fit(each).excess())));
+                .min(Comparator.comparingDouble(
+                        each -> Math.abs(curves.fit(each).excess())));
     }
 }

@@ -21,6 +21,5 @@ interface Trial {
     /// @param inputs canonical JSON of the signature's types, not all of them valid
     /// @return for each input how the submission fails on it; empty if it does not, or if the input
     ///   is not valid
-    List<Optional<Failing>> of(List<String> inputs)
-            throws IOException, InterruptedException, PackageFault;
+    List<Optional<Failing>> of(List<String> inputs) throws IOException, InterruptedException, PackageFault;
 }

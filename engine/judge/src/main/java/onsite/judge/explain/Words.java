@@ -22,15 +22,11 @@ final class Words {
     Words(JsonNode input, boolean calls) {
         this.input = input;
         this.calls = calls;
-        JsonNode unchanged =
-                Json.mapped(
-                        input,
-                        calls,
-                        value -> {
-                            booleans += value.isBoolean() ? 1 : 0;
-                            characters.append(value.isTextual() ? value.textValue() : "");
-                            return value;
-                        });
+        JsonNode unchanged = Json.mapped(input, calls, value -> {
+            booleans += value.isBoolean() ? 1 : 0;
+            characters.append(value.isTextual() ? value.textValue() : "");
+            return value;
+        });
         assert unchanged.equals(input);
     }
 
@@ -41,13 +37,11 @@ final class Words {
         if (!distinct.isEmpty()) {
             simpler.add(replaced(inOrder(distinct)));
         }
-        distinct.stream()
-                .limit(DISTINCT_MAX)
-                .forEach(c -> {
-                    for (int i = 0; i < SIMPLE.length(); i++) {
-                        simpler.add(replaced(Map.of(c, SIMPLE.charAt(i))));
-                    }
-                });
+        distinct.stream().limit(DISTINCT_MAX).forEach(c -> {
+            for (int i = 0; i < SIMPLE.length(); i++) {
+                simpler.add(replaced(Map.of(c, SIMPLE.charAt(i))));
+            }
+        });
         for (int i = 0; i < characters.length() && characters.length() <= EACH_OF_MAX; i++) {
             simpler.add(changed(i, SIMPLE.charAt(0)));
             simpler.add(changed(i, SIMPLE.charAt(1)));
@@ -68,39 +62,30 @@ final class Words {
     }
 
     private JsonNode replaced(Map<Character, Character> changes) {
-        return Json.mapped(
-                input,
-                calls,
-                value -> {
-                    if (!value.isTextual()) {
-                        return value;
-                    }
-                    var text = new StringBuilder();
-                    value.textValue()
-                            .chars()
-                            .forEach(c ->
-                                    text.append((char) changes.getOrDefault((char) c, (char) c)));
-                    return Json.NODES.textNode(text.toString());
-                });
+        return Json.mapped(input, calls, value -> {
+            if (!value.isTextual()) {
+                return value;
+            }
+            var text = new StringBuilder();
+            value.textValue().chars().forEach(c -> text.append((char) changes.getOrDefault((char) c, (char) c)));
+            return Json.NODES.textNode(text.toString());
+        });
     }
 
     private JsonNode changed(int place, char by) {
         int[] passed = {0};
-        return Json.mapped(
-                input,
-                calls,
-                value -> {
-                    if (!value.isTextual()) {
-                        return value;
-                    }
-                    var text = new StringBuilder(value.textValue());
-                    int here = place - passed[0];
-                    passed[0] += text.length();
-                    if (here >= 0 && here < text.length()) {
-                        text.setCharAt(here, by);
-                    }
-                    return Json.NODES.textNode(text.toString());
-                });
+        return Json.mapped(input, calls, value -> {
+            if (!value.isTextual()) {
+                return value;
+            }
+            var text = new StringBuilder(value.textValue());
+            int here = place - passed[0];
+            passed[0] += text.length();
+            if (here >= 0 && here < text.length()) {
+                text.setCharAt(here, by);
+            }
+            return Json.NODES.textNode(text.toString());
+        });
     }
 
     private JsonNode negated(int place) {
@@ -108,9 +93,8 @@ final class Words {
         return Json.mapped(
                 input,
                 calls,
-                value ->
-                        value.isBoolean() && passed[0]++ == place
-                                ? Json.NODES.booleanNode(!value.booleanValue())
-                                : value);
+                value -> value.isBoolean() && passed[0]++ == place
+                        ? Json.NODES.booleanNode(!value.booleanValue())
+                        : value);
     }
 }

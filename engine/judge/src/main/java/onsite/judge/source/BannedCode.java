@@ -20,21 +20,19 @@ public final class BannedCode {
     private static final String ARGUMENT = "(?:[^(),\\n]|\\([^()\\n]*\\))*+";
 
     private static final String PLUS = "\\+[+=]?|-(?!>)[-=]?";
-    private static final String ADDS =
-            "\\b(?:Integer|Long|Double)(?:\\.|::)sum\\b|\\b(?:add|subtract|negate|increment"
-                    + "|decrement)Exact\\b|\\.sum\\(\\)|\\b(?:addAndGet|getAndAdd)\\b"
-                    + "|\\b(?:operator|int)\\.(?:i?add|i?sub|neg)\\b|__[ri]?(?:add|sub)__"
-                    + "|\\bfsum\\b|\\b(?:bits|atomic)\\.(?:Add|Sub)\\w*|\\bBig(?:Integer|Decimal)\\b"
-                    + "|\\bbig\\.\\w+|\\blen\\(range\\b";
+    private static final String ADDS = "\\b(?:Integer|Long|Double)(?:\\.|::)sum\\b|\\b(?:add|subtract|negate|increment"
+            + "|decrement)Exact\\b|\\.sum\\(\\)|\\b(?:addAndGet|getAndAdd)\\b"
+            + "|\\b(?:operator|int)\\.(?:i?add|i?sub|neg)\\b|__[ri]?(?:add|sub)__"
+            + "|\\bfsum\\b|\\b(?:bits|atomic)\\.(?:Add|Sub)\\w*|\\bBig(?:Integer|Decimal)\\b"
+            + "|\\bbig\\.\\w+|\\blen\\(range\\b";
 
     /// Signs of constants, constants that are computed from constants, and the counter of a loop.
     private static final Pattern HARMLESS_SIGNS =
-            Pattern.compile(
-                    "(?:[=(,<>\\[&|^*:?]|\\b(?:return|else|if|and|or))\\s*-(?=\\s*\\(?\\d)"
-                            + "|\\b\\d\\w*\\s*\\)*\\s*[-+](?=\\s*\\d)"
-                            + "|\\bfor\\s*\\(?\\s*(?:int\\s+)?(\\w+)\\s*:?=\\s*\\d+\\s*;"
-                            + "\\s*\\1\\s*[<>]=?\\s*(?:\\d+|[\\w.]*[A-Z]\\w*)\\s*;"
-                            + "\\s*(?:\\1\\s*(?:\\+\\+|--|[-+]=)|(?:\\+\\+|--)\\s*\\1)");
+            Pattern.compile("(?:[=(,<>\\[&|^*:?]|\\b(?:return|else|if|and|or))\\s*-(?=\\s*\\(?\\d)"
+                    + "|\\b\\d\\w*\\s*\\)*\\s*[-+](?=\\s*\\d)"
+                    + "|\\bfor\\s*\\(?\\s*(?:int\\s+)?(\\w+)\\s*:?=\\s*\\d+\\s*;"
+                    + "\\s*\\1\\s*[<>]=?\\s*(?:\\d+|[\\w.]*[A-Z]\\w*)\\s*;"
+                    + "\\s*(?:\\1\\s*(?:\\+\\+|--|[-+]=)|(?:\\+\\+|--)\\s*\\1)");
 
     /// Halving an index isn't division by an element.
     private static final String DIVIDES =
@@ -43,24 +41,20 @@ public final class BannedCode {
                     + "|\\bFraction(?=\\()|\\bbig\\.NewRat\\b|\\.(?:divide|Div|Quo)\\(|\\*\\*\\s*\\(?-1\\b";
 
     /// Squaring with `** 2` is only a multiplication.
-    private static final String POWERS =
-            "\\b(?:(?:Strict)?Math|math)\\.[pP]ow\\b|(?<=[\\w)] ?)\\*\\*(?!=?\\s*\\d)";
+    private static final String POWERS = "\\b(?:(?:Strict)?Math|math)\\.[pP]ow\\b|(?<=[\\w)] ?)\\*\\*(?!=?\\s*\\d)";
 
     /// A function whose name is computed could be any, and no solution of these problems needs one.
-    private static final String CALLS_BY_NAME =
-            NAME
-                    + "(?<!def )(?:getattr|eval|exec|__import__)\\(|\\bmethodcaller\\(|\\b__getattribute__\\b"
-                    + "|\\.get(?:Declared)?Methods?\\(|\\bMethodHandles\\b|\\.MethodByName\\(";
+    private static final String CALLS_BY_NAME = NAME
+            + "(?<!def )(?:getattr|eval|exec|__import__)\\(|\\bmethodcaller\\(|\\b__getattribute__\\b"
+            + "|\\.get(?:Declared)?Methods?\\(|\\bMethodHandles\\b|\\.MethodByName\\(";
 
-    private static final String JAVA_GROWS =
-            "\\bnew\\s+\\w+\\s*\\[\\s*(?!\\d{1,3}\\s*]|])|\\bnew\\s+(?:\\w+\\.)*\\w*"
-                    + "(?:List|Set|Map|Deque|Queue|Stack|Vector|Builder)\\b|\\.clone\\(\\)"
-                    + "|\\bArrays\\.copyOf\\w*|\\.(?:toArray|toList|collect|distinct|sorted)\\(";
-    private static final String PYTHON_GROWS =
-            NAME
-                    + "(?:set|dict|list|tuple|sorted|zip|bytearray)\\(|\\b(?:Counter|deque|defaultdict"
-                    + "|deepcopy)\\(|\\.copy\\(|\\.sort\\(\\s*key|\\{|=\\s*\\[|\\[[^\\]\\n]*\\bfor\\b|]\\s*\\*"
-                    + "|\\w\\[[^\\[\\]\\n]*:[^\\[\\]\\n]*](?!\\s*=[^=])";
+    private static final String JAVA_GROWS = "\\bnew\\s+\\w+\\s*\\[\\s*(?!\\d{1,3}\\s*]|])|\\bnew\\s+(?:\\w+\\.)*\\w*"
+            + "(?:List|Set|Map|Deque|Queue|Stack|Vector|Builder)\\b|\\.clone\\(\\)"
+            + "|\\bArrays\\.copyOf\\w*|\\.(?:toArray|toList|collect|distinct|sorted)\\(";
+    private static final String PYTHON_GROWS = NAME
+            + "(?:set|dict|list|tuple|sorted|zip|bytearray)\\(|\\b(?:Counter|deque|defaultdict"
+            + "|deepcopy)\\(|\\.copy\\(|\\.sort\\(\\s*key|\\{|=\\s*\\[|\\[[^\\]\\n]*\\bfor\\b|]\\s*\\*"
+            + "|\\w\\[[^\\[\\]\\n]*:[^\\[\\]\\n]*](?!\\s*=[^=])";
     private static final String GO_GROWS = "\\b(?:make|append|Clone)\\(|\\bmap\\[";
 
     private final Language language;
@@ -87,54 +81,41 @@ public final class BannedCode {
     private Optional<Use> named(Ban ban) {
         return switch (ban) {
             case ADDITION ->
-                    first(
-                            SourceText.blanked(HARMLESS_SIGNS, source.bare()),
-                            PLUS + "|" + ADDS + builtIn("sum") + imported("add"));
+                first(
+                        SourceText.blanked(HARMLESS_SIGNS, source.bare()),
+                        PLUS + "|" + ADDS + builtIn("sum") + imported("add"));
             case DIVISION -> first(DIVIDES + builtIn("divmod") + imported("floordiv"));
             case LIBRARY_SORT -> first(sorts());
             case LIBRARY_BIT_COUNT ->
-                    first(
-                            "\\b(?:Long|Integer)(?:\\.|::)bitCount\\b|\\bOnesCount\\w*|\\.cardinality\\("
-                                    + ("|" + FOREIGN_DOT + "(?:bitCount\\(\\)|bit_count\\b)")
-                                    + (language == Language.PYTHON
-                                            ? "|" + FOREIGN_DOT + "count\\("
-                                            : ""));
+                first("\\b(?:Long|Integer)(?:\\.|::)bitCount\\b|\\bOnesCount\\w*|\\.cardinality\\("
+                        + ("|" + FOREIGN_DOT + "(?:bitCount\\(\\)|bit_count\\b)")
+                        + (language == Language.PYTHON ? "|" + FOREIGN_DOT + "count\\(" : ""));
             case LIBRARY_SQUARE_ROOT -> squareRoot();
             case LIBRARY_POWER -> power();
             case POWER_FUNCTION -> first(POWERS + builtIn("pow"));
             case CHANGING_INPUT -> changedInput();
             case EXTRA_MEMORY ->
-                    first(
-                            switch (language) {
-                                case JAVA -> JAVA_GROWS;
-                                case PYTHON -> PYTHON_GROWS;
-                                case GO -> GO_GROWS;
-                            });
+                first(
+                        switch (language) {
+                            case JAVA -> JAVA_GROWS;
+                            case PYTHON -> PYTHON_GROWS;
+                            case GO -> GO_GROWS;
+                        });
         };
     }
 
     private Optional<Use> squareRoot() {
         return switch (language) {
             case JAVA -> ofBigIntegers("\\.sqrt(?:AndRemainder)?\\(\\)|\\bBigInteger::sqrt\\b");
-            case PYTHON ->
-                    first(
-                            isOwn("isqrt")
-                                    ? "\\bmath\\.isqrt\\b"
-                                    : "(?<!import )\\bisqrt\\b(?!\\s*=)");
-            case GO ->
-                    source.bare().contains("Float")
-                            ? Optional.empty()
-                            : ofBigIntegers("(?<!math)\\.Sqrt\\(");
+            case PYTHON -> first(isOwn("isqrt") ? "\\bmath\\.isqrt\\b" : "(?<!import )\\bisqrt\\b(?!\\s*=)");
+            case GO -> source.bare().contains("Float") ? Optional.empty() : ofBigIntegers("(?<!math)\\.Sqrt\\(");
         };
     }
 
     private Optional<Use> power() {
         return switch (language) {
             case JAVA -> ofBigIntegers(FOREIGN_DOT + "modPow\\b");
-            case PYTHON ->
-                    isOwn("pow")
-                            ? Optional.empty()
-                            : first(NAME + "pow\\((?=\\*|(?:" + ARGUMENT + ",){2})");
+            case PYTHON -> isOwn("pow") ? Optional.empty() : first(NAME + "pow\\((?=\\*|(?:" + ARGUMENT + ",){2})");
             case GO -> ofBigIntegers("(?<!math)\\.Exp\\(");
         };
     }
@@ -146,8 +127,8 @@ public final class BannedCode {
     private String sorts() {
         return switch (language) {
             case JAVA ->
-                    "\\b(?:Arrays|Collections)\\.(?:sort|parallelSort)\\b|\\.sorted\\("
-                            + (isOwn("sort") ? "" : "|\\.sort\\(");
+                "\\b(?:Arrays|Collections)\\.(?:sort|parallelSort)\\b|\\.sorted\\("
+                        + (isOwn("sort") ? "" : "|\\.sort\\(");
             case PYTHON -> FOREIGN_DOT + "sort\\(" + builtIn("sorted");
             case GO -> "\\bsort\\.(?:Ints|Slice|SliceStable|Sort|Stable)\\(|\\bslices\\.Sort\\w*";
         };
@@ -156,25 +137,23 @@ public final class BannedCode {
     /// The input is the first parameter of the method that Onsite calls, unless the code gives that
     /// name to something else, too.
     private Optional<Use> changedInput() {
-        Optional<String> name =
-                source.functions().stream()
-                        .filter(function -> isEntry(function.name()))
-                        .flatMap(function -> function.parameters().stream().limit(1))
-                        .filter(each -> each.matches("\\w+"))
-                        .filter(each -> first(NAME + each + "\\s*:?=[^=]").isEmpty())
-                        .findFirst();
+        Optional<String> name = source.functions().stream()
+                .filter(function -> isEntry(function.name()))
+                .flatMap(function -> function.parameters().stream().limit(1))
+                .filter(each -> each.matches("\\w+"))
+                .filter(each -> first(NAME + each + "\\s*:?=[^=]").isEmpty())
+                .findFirst();
         if (name.isEmpty()) {
             return Optional.empty();
         }
         String input = NAME + name.get();
         String element = input + "\\[(?:[^\\[\\]\\n]|\\[[^\\[\\]\\n]*])*]";
-        return first(
-                element
-                        + "(?=\\s*(?:[-+*^|]?=(?!=)|\\+\\+|--))|"
-                        + input
-                        + "\\.sort\\(|\\b(?:Arrays\\.sort|sort\\.Ints)\\((?="
-                        + input
-                        + "\\))");
+        return first(element
+                + "(?=\\s*(?:[-+*^|]?=(?!=)|\\+\\+|--))|"
+                + input
+                + "\\.sort\\(|\\b(?:Arrays\\.sort|sort\\.Ints)\\((?="
+                + input
+                + "\\))");
     }
 
     private boolean isEntry(String name) {
@@ -201,15 +180,13 @@ public final class BannedCode {
     }
 
     private static Optional<Use> first(String code, String pattern) {
-        return Pattern.compile(pattern)
-                .matcher(code)
-                .results()
-                .findFirst()
-                .map(found -> use(code, found));
+        return Pattern.compile(pattern).matcher(code).results().findFirst().map(found -> use(code, found));
     }
 
     private static Use use(String code, MatchResult found) {
-        long before = code.substring(0, found.start()).chars().filter(c -> c == '\n').count();
-        return new Use((int) before + 1, found.group().replaceAll("^\\.|\\(\\)?$", "").strip());
+        long before =
+                code.substring(0, found.start()).chars().filter(c -> c == '\n').count();
+        return new Use(
+                (int) before + 1, found.group().replaceAll("^\\.|\\(\\)?$", "").strip());
     }
 }

@@ -13,14 +13,12 @@ import onsite.harness.BareCode;
 /// @param bare the code; every function's positions refer to it
 /// @param functions in their order
 public record SourceText(String bare, List<Function> functions) {
-    private static final Pattern PYTHON_ASIDE =
-            Pattern.compile(
-                    "#[^\\n]*|\"\"\".*?\"\"\"|'''.*?'''|\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'",
-                    Pattern.DOTALL);
+    private static final Pattern PYTHON_ASIDE = Pattern.compile(
+            "#[^\\n]*|\"\"\".*?\"\"\"|'''.*?'''|\"(?:[^\"\\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)*+'",
+            Pattern.DOTALL);
 
     private static final Pattern PYTHON = Pattern.compile("\\bdef\\s+(\\w+)\\s*\\(([^)]*)\\)");
-    private static final Pattern GO =
-            Pattern.compile("\\bfunc\\s+(?:\\([^)]*\\)\\s*)?(\\w+)\\s*\\(([^)]*)\\)");
+    private static final Pattern GO = Pattern.compile("\\bfunc\\s+(?:\\([^)]*\\)\\s*)?(\\w+)\\s*\\(([^)]*)\\)");
     private static final Pattern JAVA =
             Pattern.compile("[\\w>\\]]\\s+(\\w+)\\s*\\(([^()]*)\\)\\s*(?:throws[\\w\\s,.]+)?\\{");
 
@@ -39,27 +37,24 @@ public record SourceText(String bare, List<Function> functions) {
     public static SourceText of(Submission submission) {
         Language language = submission.language();
         String source = String.join("\n", submission.files().values());
-        String bare =
-                switch (language) {
-                    case JAVA -> BareCode.java(source);
-                    case GO -> BareCode.go(source);
-                    case PYTHON -> blanked(PYTHON_ASIDE, source);
-                };
-        Pattern head =
-                switch (language) {
-                    case JAVA -> JAVA;
-                    case GO -> GO;
-                    case PYTHON -> PYTHON;
-                };
+        String bare = switch (language) {
+            case JAVA -> BareCode.java(source);
+            case GO -> BareCode.go(source);
+            case PYTHON -> blanked(PYTHON_ASIDE, source);
+        };
+        Pattern head = switch (language) {
+            case JAVA -> JAVA;
+            case GO -> GO;
+            case PYTHON -> PYTHON;
+        };
         List<MatchResult> heads = head.matcher(bare).results().toList();
         var functions = new ArrayList<Function>();
         for (int i = 0; i < heads.size(); i++) {
             int end = i + 1 < heads.size() ? heads.get(i + 1).start() : bare.length();
-            functions.add(
-                    new Function(
-                            heads.get(i).group(1),
-                            parameters(heads.get(i).group(2), language),
-                            bare.substring(heads.get(i).end(), end)));
+            functions.add(new Function(
+                    heads.get(i).group(1),
+                    parameters(heads.get(i).group(2), language),
+                    bare.substring(heads.get(i).end(), end)));
         }
         return new SourceText(bare, functions);
     }

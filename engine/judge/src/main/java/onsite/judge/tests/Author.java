@@ -39,9 +39,7 @@ public final class Author implements AutoCloseable {
     private Author(SandboxedProcess process) {
         this.process = process;
         this.requests = new OutputStreamWriter(process.input(), StandardCharsets.UTF_8);
-        this.replies =
-                new BufferedReader(
-                        new InputStreamReader(process.output(), StandardCharsets.UTF_8), 1 << 16);
+        this.replies = new BufferedReader(new InputStreamReader(process.output(), StandardCharsets.UTF_8), 1 << 16);
         Thread.ofPlatform().daemon().name("author-prints").start(() -> discard(process));
     }
 
@@ -60,21 +58,18 @@ public final class Author implements AutoCloseable {
         if (!Files.isRegularFile(file)) {
             throw new PackageFault("Tests.java is missing");
         }
-        var outcome =
-                compiler.compile(
-                        CompileWorkers.Mode.AUTHOR, Map.of("Tests.java", Files.readString(file)));
-        Map<String, byte[]> classes =
-                switch (outcome) {
-                    case CompileWorkers.Compiled compiled -> compiled.classes();
-                    case CompileWorkers.Rejected(List<CompilerMessage> messages) ->
-                            throw new PackageFault(
-                                    messages.isEmpty()
-                                            ? "Tests.java does not compile"
-                                            : "Tests.java:"
-                                                    + messages.getFirst().line()
-                                                    + ": "
-                                                    + messages.getFirst().message());
-                };
+        var outcome = compiler.compile(CompileWorkers.Mode.AUTHOR, Map.of("Tests.java", Files.readString(file)));
+        Map<String, byte[]> classes = switch (outcome) {
+            case CompileWorkers.Compiled compiled -> compiled.classes();
+            case CompileWorkers.Rejected(List<CompilerMessage> messages) ->
+                throw new PackageFault(
+                        messages.isEmpty()
+                                ? "Tests.java does not compile"
+                                : "Tests.java:"
+                                        + messages.getFirst().line()
+                                        + ": "
+                                        + messages.getFirst().message());
+        };
         var author = new Author(jdk.startAuthorWorker());
         try {
             author.requests.append(SignatureLines.of(problem.signature()));
@@ -106,8 +101,7 @@ public final class Author implements AutoCloseable {
             if (characters > charactersMax) {
                 endConversation();
                 close(); // or the next question would get the rest of this reply
-                throw new PackageFault(
-                        "the tests together are larger than 256 MB: make the scale family smaller");
+                throw new PackageFault("the tests together are larger than 256 MB: make the scale family smaller");
             }
             tests.add(new TestCase(kind, name, size, input, ""));
             reply = line();
@@ -133,8 +127,7 @@ public final class Author implements AutoCloseable {
     }
 
     /// For each valid input, the question that it raises; empty if it's part of the known task.
-    public synchronized List<String> followUps(List<String> inputs)
-            throws IOException, PackageFault {
+    public synchronized List<String> followUps(List<String> inputs) throws IOException, PackageFault {
         if (reason(converse("has-known\n")).isPresent()) {
             return Collections.nCopies(inputs.size(), "");
         }
@@ -188,8 +181,7 @@ public final class Author implements AutoCloseable {
 
     /// What a scale family makes at a size that need not be one of its own; empty if it makes no
     /// valid input of that size.
-    public synchronized Optional<String> scaled(String family, int size)
-            throws IOException, PackageFault {
+    public synchronized Optional<String> scaled(String family, int size) throws IOException, PackageFault {
         String reply = converse("scaled\n" + family + "\n" + size + "\n");
         if (!reply.equals("test")) {
             return Optional.empty();
@@ -215,10 +207,9 @@ public final class Author implements AutoCloseable {
             return reply;
         } catch (IOException e) {
             endConversation();
-            throw new PackageFault(
-                    "Tests.java ran for more than "
-                            + SECONDS_MAX
-                            + " seconds, used too much memory, or ended the process");
+            throw new PackageFault("Tests.java ran for more than "
+                    + SECONDS_MAX
+                    + " seconds, used too much memory, or ended the process");
         }
     }
 

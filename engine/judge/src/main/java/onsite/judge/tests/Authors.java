@@ -46,8 +46,7 @@ public final class Authors implements AutoCloseable {
         }
     }
 
-    public <T> T ask(Problem problem, Question<T> question)
-            throws IOException, InterruptedException, PackageFault {
+    public <T> T ask(Problem problem, Question<T> question) throws IOException, InterruptedException, PackageFault {
         while (true) {
             Place place = place(problem);
             synchronized (place) {
@@ -68,8 +67,7 @@ public final class Authors implements AutoCloseable {
         }
     }
 
-    private Author running(Place place, Problem problem)
-            throws IOException, InterruptedException, PackageFault {
+    private Author running(Place place, Problem problem) throws IOException, InterruptedException, PackageFault {
         Author author = place.author;
         if (author == null || !author.isAlive()) {
             author = Author.open(problem, compiler, jdk);
@@ -101,10 +99,9 @@ public final class Authors implements AutoCloseable {
     public void closeUnused(Duration time) {
         List<Place> unused;
         synchronized (places) {
-            unused =
-                    places.values().stream()
-                            .filter(place -> System.nanoTime() - place.askedAt > time.toNanos())
-                            .toList();
+            unused = places.values().stream()
+                    .filter(place -> System.nanoTime() - place.askedAt > time.toNanos())
+                    .toList();
             places.values().removeAll(unused);
         }
         unused.forEach(Authors::giveUp);

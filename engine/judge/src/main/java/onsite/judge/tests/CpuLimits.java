@@ -44,8 +44,7 @@ public final class CpuLimits {
     private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
     /// @param versions of what makes and runs the tests, as part of a file name
-    public CpuLimits(Path cache, Function<Language, String> versions, Measurement measurement)
-            throws IOException {
+    public CpuLimits(Path cache, Function<Language, String> versions, Measurement measurement) throws IOException {
         this.folder = Files.createDirectories(cache.resolve("limits"));
         this.versions = versions;
         this.measurement = measurement;
@@ -55,12 +54,11 @@ public final class CpuLimits {
     /// measurements.
     public static String processor() {
         try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"))) {
-            return Integer.toHexString(
-                    lines.filter(line -> line.startsWith("model") || line.startsWith("CPU"))
-                            .distinct()
-                            .sorted()
-                            .toList()
-                            .hashCode());
+            return Integer.toHexString(lines.filter(line -> line.startsWith("model") || line.startsWith("CPU"))
+                    .distinct()
+                    .sorted()
+                    .toList()
+                    .hashCode());
         } catch (IOException | UncheckedIOException e) {
             return "unknown";
         }
@@ -68,36 +66,27 @@ public final class CpuLimits {
 
     /// Whether it has been measured.
     public boolean isKnown(Problem problem, Language language) {
-        return known.containsKey(key(problem, language))
-                || Files.exists(folder.resolve(key(problem, language)));
+        return known.containsKey(key(problem, language)) || Files.exists(folder.resolve(key(problem, language)));
     }
 
     /// Remembers what somebody else measured.
     ///
     /// @param slowestMicros as a [Measurement] gives it
-    public void remember(Problem problem, Language language, long slowestMicros)
-            throws IOException {
+    public void remember(Problem problem, Language language, long slowestMicros) throws IOException {
         String key = key(problem, language);
-        String lines =
-                Stream.concat(measurements(key).stream(), Stream.of(slowestMicros))
-                        .map(micros -> micros + "\n")
-                        .collect(Collectors.joining());
+        String lines = Stream.concat(measurements(key).stream(), Stream.of(slowestMicros))
+                .map(micros -> micros + "\n")
+                .collect(Collectors.joining());
         CacheFile.write(folder.resolve(key), lines.getBytes(StandardCharsets.US_ASCII));
         known.remove(key);
     }
 
     private String key(Problem problem, Language language) {
         return String.join(
-                "-",
-                problem.slug().toString(),
-                language.id(),
-                problem.version(),
-                versions.apply(language),
-                processor);
+                "-", problem.slug().toString(), language.id(), problem.version(), versions.apply(language), processor);
     }
 
-    public Duration of(Problem problem, Language language)
-            throws IOException, InterruptedException, PackageFault {
+    public Duration of(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
         OptionalLong micros = referenceMicros(problem, language);
         return micros.isPresent()
                 ? within(problem.limits(), micros.getAsLong())
@@ -132,12 +121,13 @@ public final class CpuLimits {
 
     /// The same as far as it has been measured. Never measures.
     public OptionalLong measuredMicros(Problem problem, Language language) throws IOException {
-        return measurements(key(problem, language)).stream().mapToLong(Long::longValue).min();
+        return measurements(key(problem, language)).stream()
+                .mapToLong(Long::longValue)
+                .min();
     }
 
     /// Measures the reference once more, unless that has been done often enough.
-    public void refine(Problem problem, Language language)
-            throws IOException, InterruptedException, PackageFault {
+    public void refine(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
         String key = key(problem, language);
         synchronized (locks.computeIfAbsent(key, missing -> new Object())) {
             if (measurements(key).size() < MEASUREMENTS) {
@@ -151,8 +141,7 @@ public final class CpuLimits {
         return within(limits, slowestMicros).compareTo(limits.cpuMin()) > 0;
     }
 
-    private void measure(Problem problem, Language language)
-            throws IOException, InterruptedException, PackageFault {
+    private void measure(Problem problem, Language language) throws IOException, InterruptedException, PackageFault {
         OptionalLong measured = measurement.slowestMicros(problem, language);
         if (measured.isPresent()) {
             remember(problem, language, measured.getAsLong());

@@ -4,8 +4,7 @@ package onsite.judge.tests;
 ///
 /// @param size n of a test whose family has several sizes, 0 otherwise
 /// @param followUp the question that it raises; empty if it's part of the known task
-public record TestCase(
-        Kind kind, String name, int size, String input, String expected, String followUp) {
+public record TestCase(Kind kind, String name, int size, String input, String expected, String followUp) {
     private static final String SIZE = " n=";
 
     /// A test of the known task.

@@ -52,8 +52,7 @@ public final class TestSets {
     private final Map<String, Object> locks = new ConcurrentHashMap<>();
 
     /// @param harness version of what makes tests out of those of a package
-    public TestSets(Path cache, String harness, Authors authors, Reference reference)
-            throws IOException {
+    public TestSets(Path cache, String harness, Authors authors, Reference reference) throws IOException {
         this.folder = Files.createDirectories(cache.resolve("tests"));
         this.extras = Files.createDirectories(cache.resolve("extra-tests"));
         this.harness = harness;
@@ -64,8 +63,7 @@ public final class TestSets {
     /// All tests, the examples first.
     ///
     /// @throws PackageFault if they can't be made; the message says why
-    public List<TestCase> of(Problem problem)
-            throws IOException, InterruptedException, PackageFault {
+    public List<TestCase> of(Problem problem) throws IOException, InterruptedException, PackageFault {
         String key = key(problem);
         List<TestCase> known = remembered(key);
         if (known != null) {
@@ -97,10 +95,7 @@ public final class TestSets {
         for (List<TestCase> family : families(all)) {
             List<TestCase> some = List.of();
             if (family.getFirst().kind() == TestCase.Kind.SHAPE) { // one size for each language
-                some =
-                        python
-                                ? family.subList(1, family.size())
-                                : family.subList(0, family.size() - 1);
+                some = python ? family.subList(1, family.size()) : family.subList(0, family.size() - 1);
             } else if (python) {
                 int first = Math.max(1, family.size() - problem.limits().sizesPythonSkips());
                 some = family.subList(first, family.size());
@@ -111,18 +106,11 @@ public final class TestSets {
     }
 
     /// More random tests than a verdict has time for, up to the given count. They aren't stored.
-    public List<TestCase> spare(Problem problem, int count)
-            throws IOException, InterruptedException, PackageFault {
+    public List<TestCase> spare(Problem problem, int count) throws IOException, InterruptedException, PackageFault {
         List<String> inputs = authors.ask(problem, author -> author.spare(count));
         List<String> answers = reference.answer(problem, inputs);
         return IntStream.range(0, inputs.size())
-                .mapToObj(i ->
-                        new TestCase(
-                                TestCase.Kind.RANDOM,
-                                "spare " + (i + 1),
-                                0,
-                                inputs.get(i),
-                                answers.get(i)))
+                .mapToObj(i -> new TestCase(TestCase.Kind.RANDOM, "spare " + (i + 1), 0, inputs.get(i), answers.get(i)))
                 .toList();
     }
 
@@ -134,12 +122,8 @@ public final class TestSets {
     /// Further tests that are made once for each package version, and then read from disk.
     public List<TestCase> stored(Problem problem, String name, Maker maker)
             throws IOException, InterruptedException, PackageFault {
-        Path file =
-                extras.resolve(
-                        key(problem)
-                                + "-"
-                                + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
-                                + ".gz");
+        Path file = extras.resolve(
+                key(problem) + "-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".gz");
         try {
             return read(file);
         } catch (IOException _) { // missing or damaged
@@ -172,8 +156,7 @@ public final class TestSets {
         return reference == null ? null : reference.get();
     }
 
-    private List<TestCase> made(Problem problem)
-            throws IOException, InterruptedException, PackageFault {
+    private List<TestCase> made(Problem problem) throws IOException, InterruptedException, PackageFault {
         var unanswered = new ArrayList<>(authors.ask(problem, Author::tests));
         TinyTests tiny = TinyTests.of(problem, unanswered, authors);
         var inputs = new ArrayList<>(unanswered.stream().map(TestCase::input).toList());
@@ -182,13 +165,7 @@ public final class TestSets {
         var tests = new ArrayList<TestCase>();
         int number = 1;
         for (Example example : problem.examples()) {
-            tests.add(
-                    new TestCase(
-                            TestCase.Kind.SAMPLE,
-                            "example " + number++,
-                            0,
-                            example.input(),
-                            example.answer()));
+            tests.add(new TestCase(TestCase.Kind.SAMPLE, "example " + number++, 0, example.input(), example.answer()));
         }
         for (int i = 0; i < unanswered.size(); i++) {
             TestCase test = unanswered.get(i);
@@ -197,9 +174,7 @@ public final class TestSets {
                     && answers.get(i).length() > ANSWER_CHARACTERS_MAX) {
                 continue;
             }
-            tests.add(
-                    new TestCase(
-                            test.kind(), test.name(), test.size(), test.input(), answers.get(i)));
+            tests.add(new TestCase(test.kind(), test.name(), test.size(), test.input(), answers.get(i)));
         }
         tests.addAll(tiny.kept(answers.subList(unanswered.size(), answers.size())));
         return tests;
@@ -240,9 +215,7 @@ public final class TestSets {
 
     private static void write(List<TestCase> tests, Path file) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        try (var out =
-                new BufferedWriter(
-                        new OutputStreamWriter(new FastGzip(bytes), StandardCharsets.UTF_8))) {
+        try (var out = new BufferedWriter(new OutputStreamWriter(new FastGzip(bytes), StandardCharsets.UTF_8))) {
             for (TestCase test : tests) {
                 out.append(test.kind().name()).append('\n');
                 out.append(test.name()).append('\n');
@@ -257,20 +230,16 @@ public final class TestSets {
 
     private static List<TestCase> read(Path file) throws IOException {
         var tests = new ArrayList<TestCase>();
-        try (var in =
-                new BufferedReader(
-                        new InputStreamReader(
-                                new GZIPInputStream(Files.newInputStream(file)),
-                                StandardCharsets.UTF_8))) {
+        try (var in = new BufferedReader(
+                new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
             for (String kind = in.readLine(); kind != null; kind = in.readLine()) {
-                tests.add(
-                        new TestCase(
-                                TestCase.Kind.valueOf(kind),
-                                in.readLine(),
-                                Integer.parseInt(in.readLine()),
-                                in.readLine(),
-                                in.readLine(),
-                                in.readLine()));
+                tests.add(new TestCase(
+                        TestCase.Kind.valueOf(kind),
+                        in.readLine(),
+                        Integer.parseInt(in.readLine()),
+                        in.readLine(),
+                        in.readLine(),
+                        in.readLine()));
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " is damaged", e);

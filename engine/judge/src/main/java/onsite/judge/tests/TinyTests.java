@@ -47,12 +47,10 @@ final class TinyTests {
             throws IOException, InterruptedException, PackageFault {
         List<String> texts = inputs.stream().map(TinyInput::text).toList();
         BitSet valid = authors.ask(problem, author -> author.validAmong(texts));
-        return known(
-                problem, valid.stream().mapToObj(inputs::get).toList(), TinyInput::text, authors);
+        return known(problem, valid.stream().mapToObj(inputs::get).toList(), TinyInput::text, authors);
     }
 
-    private static <T> List<T> known(
-            Problem problem, List<T> all, Function<T, String> input, Authors authors)
+    private static <T> List<T> known(Problem problem, List<T> all, Function<T, String> input, Authors authors)
             throws IOException, InterruptedException, PackageFault {
         List<String> texts = all.stream().map(input).toList();
         List<String> questions = authors.ask(problem, author -> author.followUps(texts));
@@ -71,9 +69,7 @@ final class TinyTests {
         var kept = new ArrayList<TestCase>();
         for (int i : Selection.of(inputs, answers, KEPT_MAX)) {
             String name = "tiny " + (kept.size() + 1);
-            kept.add(
-                    new TestCase(
-                            TestCase.Kind.SHAPE, name, 0, inputs.get(i).text(), answers.get(i)));
+            kept.add(new TestCase(TestCase.Kind.SHAPE, name, 0, inputs.get(i).text(), answers.get(i)));
         }
         return kept;
     }

@@ -26,11 +26,10 @@ interface Choices {
         int probes = 8;
         while (values.size() < samples) {
             double[] product = {1};
-            values.add(
-                    generator.apply(bound -> {
-                        product[0] *= bound;
-                        return random.nextInt(bound);
-                    }));
+            values.add(generator.apply(bound -> {
+                product[0] *= bound;
+                return random.nextInt(bound);
+            }));
             estimate += product[0] / probes;
             if (values.size() == probes && estimate <= allMax) {
                 return all(generator, 2 * allMax);
@@ -46,14 +45,13 @@ interface Choices {
         var bounds = new ArrayList<Integer>();
         while (values.size() < countMax) {
             bounds.clear();
-            values.add(
-                    generator.apply(bound -> {
-                        bounds.add(bound);
-                        if (digits.size() < bounds.size()) {
-                            digits.add(0);
-                        }
-                        return digits.get(bounds.size() - 1);
-                    }));
+            values.add(generator.apply(bound -> {
+                bounds.add(bound);
+                if (digits.size() < bounds.size()) {
+                    digits.add(0);
+                }
+                return digits.get(bounds.size() - 1);
+            }));
             while (!digits.isEmpty() && digits.getLast() + 1 == bounds.get(digits.size() - 1)) {
                 digits.removeLast();
             }

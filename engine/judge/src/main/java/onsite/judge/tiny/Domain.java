@@ -147,8 +147,7 @@ final class Domain {
     ///
     /// @param all of the problem's parameters together, so that two strings share their letters
     long[] letters(Style style, int count, Domain all) {
-        return alphabets.computeIfAbsent(
-                new Alphabet(style, count), _ -> chooseLetters(style, count, all));
+        return alphabets.computeIfAbsent(new Alphabet(style, count), _ -> chooseLetters(style, count, all));
     }
 
     private long[] chooseLetters(Style style, int count, Domain all) {
@@ -156,18 +155,15 @@ final class Domain {
         if (letters.isEmpty()) {
             return new long[] {'a'};
         }
-        List<Character> chosen =
-                switch (style) {
-                    case TWO, THREE, POSITIVE -> {
-                        letters.sort(
-                                Comparator.comparingInt(
-                                        letter -> -all.letterCounts.getOrDefault(letter, 0)));
-                        yield letters.subList(0, Math.min(count, letters.size()));
-                    }
-                    case EXTREMES -> ofEachClass(letters, true);
-                    case WIDE -> ofEachClass(letters, false);
-                    case RAMP, RISING, GAPS, PERMUTATION -> letters;
-                };
+        List<Character> chosen = switch (style) {
+            case TWO, THREE, POSITIVE -> {
+                letters.sort(Comparator.comparingInt(letter -> -all.letterCounts.getOrDefault(letter, 0)));
+                yield letters.subList(0, Math.min(count, letters.size()));
+            }
+            case EXTREMES -> ofEachClass(letters, true);
+            case WIDE -> ofEachClass(letters, false);
+            case RAMP, RISING, GAPS, PERMUTATION -> letters;
+        };
         return chosen.stream().mapToLong(letter -> letter).toArray();
     }
 

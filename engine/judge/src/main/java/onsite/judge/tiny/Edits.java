@@ -36,9 +36,7 @@ final class Edits {
             case Type.ListOf(Type element) -> editedList(value, element, choices);
             case Type.Linked.LIST_NODE -> editedList(value, Type.Scalar.INT, choices);
             case Type.Linked.TREE_NODE ->
-                    value.isEmpty()
-                            ? value
-                            : with(value, choices.below(value.size()), n -> nudged(n, choices));
+                value.isEmpty() ? value : with(value, choices.below(value.size()), n -> nudged(n, choices));
             case Type.Scalar.STRING -> {
                 if (!value.asText().chars().allMatch(Domain::isPlain)) {
                     yield value;
@@ -99,7 +97,8 @@ final class Edits {
 
     private static JsonNode without(JsonNode value, int place) {
         if (value.isTextual()) {
-            return NODES.textNode(new StringBuilder(value.asText()).deleteCharAt(place).toString());
+            return NODES.textNode(
+                    new StringBuilder(value.asText()).deleteCharAt(place).toString());
         }
         List<JsonNode> elements = elements(value);
         elements.remove(place);

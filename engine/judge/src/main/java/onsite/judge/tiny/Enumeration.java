@@ -46,8 +46,7 @@ final class Enumeration {
     /// Learns from one of the package's own tests.
     void see(JsonNode input, boolean isRandom) {
         switch (signature) {
-            case Signature.Function function ->
-                    see(function.method().parameters(), input, isRandom);
+            case Signature.Function function -> see(function.method().parameters(), input, isRandom);
             case Signature.ClassOf type -> {
                 see(type.constructor(), input.get(0), isRandom);
                 var before = new HashMap<Place, Long>();
@@ -55,7 +54,8 @@ final class Enumeration {
                     JsonNode call = input.get(i);
                     Signature.Method method = type.method(call.get(0).asText()).orElseThrow();
                     for (int k = 0; k < method.parameters().size(); k++) {
-                        var place = new Place(method.name(), method.parameters().get(k).name());
+                        var place = new Place(
+                                method.name(), method.parameters().get(k).name());
                         JsonNode argument = call.get(k + 1);
                         domain(place).see(argument, isRandom);
                         all.see(argument, isRandom);
@@ -94,15 +94,13 @@ final class Enumeration {
 
     /// False if a parameter has fractions, on which right solutions may round differently.
     boolean isPossible() {
-        Stream<Parameter> parameters =
-                switch (signature) {
-                    case Signature.Function function -> function.method().parameters().stream();
-                    case Signature.ClassOf type ->
-                            Stream.concat(
-                                    type.constructor().stream(),
-                                    type.methods().stream()
-                                            .flatMap(method -> method.parameters().stream()));
-                };
+        Stream<Parameter> parameters = switch (signature) {
+            case Signature.Function function -> function.method().parameters().stream();
+            case Signature.ClassOf type ->
+                Stream.concat(
+                        type.constructor().stream(),
+                        type.methods().stream().flatMap(method -> method.parameters().stream()));
+        };
         return parameters.allMatch(parameter -> TinyValues.supports(parameter.type()));
     }
 
@@ -110,10 +108,9 @@ final class Enumeration {
         return switch (signature) {
             case Signature.Function function -> {
                 List<Parameter> parameters = function.method().parameters();
-                int most =
-                        parameters.stream().anyMatch(Enumeration::hasLength)
-                                ? amountMax(size, style)
-                                : 1 << (size / Math.max(1, parameters.size()));
+                int most = parameters.stream().anyMatch(Enumeration::hasLength)
+                        ? amountMax(size, style)
+                        : 1 << (size / Math.max(1, parameters.size()));
                 yield arguments(parameters, size, most, style, choices);
             }
             case Signature.ClassOf type -> calls(type, size, style, choices);
@@ -122,14 +119,11 @@ final class Enumeration {
 
     /// Enough for a count or an index; in some styles, for a sum.
     private static int amountMax(int size, Style style) {
-        return style == Style.WIDE || style == Style.GAPS || style == Style.POSITIVE
-                ? 3 * size + 2
-                : size;
+        return style == Style.WIDE || style == Style.GAPS || style == Style.POSITIVE ? 3 * size + 2 : size;
     }
 
     /// The first list or string has the given size, and the others are at most as large.
-    private ArrayNode arguments(
-            List<Parameter> parameters, int size, int amountMax, Style style, Choices choices) {
+    private ArrayNode arguments(List<Parameter> parameters, int size, int amountMax, Style style, Choices choices) {
         boolean isGraph = parameters.stream().anyMatch(Variants::isEdgeList);
         int nodes = isGraph ? choices.between(1 + size / 3, Math.min(size + 2, NODES_MAX)) : 0;
         ArrayNode arguments = NODES.arrayNode();
@@ -144,9 +138,7 @@ final class Enumeration {
                 if (length < 0) {
                     length = Math.min(size, domain.longest(0));
                 } else if (ownLengths.contains(parameter.name())) {
-                    length =
-                            choices.between(
-                                    domain.shortest(0), Math.min(size + 1, domain.longest(0)));
+                    length = choices.between(domain.shortest(0), Math.min(size + 1, domain.longest(0)));
                 }
                 arguments.add(values.of(parameter.type(), length));
             } else if (parameter.type() == Type.Scalar.BOOLEAN) {
@@ -166,12 +158,12 @@ final class Enumeration {
         ArrayNode input = NODES.arrayNode();
         int small = 1 + size / 3;
         input.add(arguments(type.constructor(), small, small, style, choices));
-        List<Signature.Method> queries =
-                type.methods().stream().filter(each -> each.result() != Type.Nothing.VOID).toList();
+        List<Signature.Method> queries = type.methods().stream()
+                .filter(each -> each.result() != Type.Nothing.VOID)
+                .toList();
         long clock = 0;
         for (int left = size + Math.max(0, size - SHORT_CALLS_MAX); left > 0; left--) {
-            List<Signature.Method> methods =
-                    left == 1 && !queries.isEmpty() ? queries : type.methods();
+            List<Signature.Method> methods = left == 1 && !queries.isEmpty() ? queries : type.methods();
             Signature.Method method = methods.get(choices.below(methods.size()));
             ArrayNode call = input.addArray().add(method.name());
             for (Parameter parameter : method.parameters()) {
@@ -183,10 +175,7 @@ final class Enumeration {
                     call.add(TinyValues.number(clock));
                 } else if (hasLength(parameter)) {
                     int longest = Math.min(domain.longest(0), Math.min(small, WORD_LENGTH_MAX));
-                    call.add(
-                            values.of(
-                                    parameter.type(),
-                                    choices.between(domain.shortest(0), longest)));
+                    call.add(values.of(parameter.type(), choices.between(domain.shortest(0), longest)));
                 } else {
                     call.add(values.of(parameter.type(), small));
                 }

@@ -35,8 +35,7 @@ public final class Selection {
 
     /// @param answers of the reference, one for each input
     /// @return the indices of at most `count` inputs, in ascending order
-    public static List<Integer> of(List<TinyInput> inputs, List<String> answers, int count)
-            throws IOException {
+    public static List<Integer> of(List<TinyInput> inputs, List<String> answers, int count) throws IOException {
         Map<JsonNode, String> decisions = new HashMap<>();
         for (int i = 0; i < inputs.size(); i++) {
             if (answers.get(i).equals("true") || answers.get(i).equals("false")) {
@@ -51,11 +50,10 @@ public final class Selection {
             TinyInput input = inputs.get(i);
             String answer = answers.get(i);
             if (answer.length() <= ANSWER_CHARACTERS_MAX) {
-                boolean isNearMiss =
-                        !decisions.isEmpty()
-                                && Edits.deletions(input.value()).stream()
-                                        .map(shorter -> decisions.getOrDefault(shorter, answer))
-                                        .anyMatch(other -> !other.equals(answer));
+                boolean isNearMiss = !decisions.isEmpty()
+                        && Edits.deletions(input.value()).stream()
+                                .map(shorter -> decisions.getOrDefault(shorter, answer))
+                                .anyMatch(other -> !other.equals(answer));
                 var group = new Group(input.size(), kind(answer), isNearMiss);
                 (input.size() == TinyInputs.EDITED ? edited : enumerated)
                         .computeIfAbsent(group, _ -> new ArrayList<>())

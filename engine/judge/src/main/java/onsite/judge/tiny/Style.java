@@ -43,14 +43,13 @@ enum Style {
         var unused = new ArrayList<>(IntStream.range(0, length).boxed().toList());
         int[] sequence = new int[length];
         for (int i = 0; i < length; i++) {
-            sequence[i] =
-                    switch (this) {
-                        case TWO, THREE, POSITIVE, WIDE, EXTREMES -> choices.below(values);
-                        case RAMP -> i;
-                        case RISING -> i == 0 ? 0 : sequence[i - 1] + choices.below(2);
-                        case GAPS -> i == 0 ? 0 : sequence[i - 1] + choices.below(3);
-                        case PERMUTATION -> unused.remove(/* index */ choices.below(unused.size()));
-                    };
+            sequence[i] = switch (this) {
+                case TWO, THREE, POSITIVE, WIDE, EXTREMES -> choices.below(values);
+                case RAMP -> i;
+                case RISING -> i == 0 ? 0 : sequence[i - 1] + choices.below(2);
+                case GAPS -> i == 0 ? 0 : sequence[i - 1] + choices.below(3);
+                case PERMUTATION -> unused.remove(/* index */ choices.below(unused.size()));
+            };
             sequence[i] %= values;
         }
         return sequence;

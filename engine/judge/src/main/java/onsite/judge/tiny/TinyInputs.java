@@ -67,18 +67,16 @@ public final class TinyInputs {
         for (int i = 0; i <= SIZE_MAX; i++) {
             int size = i;
             for (Style style : Style.values()) {
-                List<JsonNode> values =
-                        Choices.explore(
-                                choices -> enumeration.input(size, style, choices),
-                                effort * ALL_MAX,
-                                effort * SAMPLES,
-                                random.nextLong());
+                List<JsonNode> values = Choices.explore(
+                        choices -> enumeration.input(size, style, choices),
+                        effort * ALL_MAX,
+                        effort * SAMPLES,
+                        random.nextLong());
                 values.forEach(value -> add(new TinyInput(value, value.toString(), size), inputs));
             }
         }
         for (int i = 0; i < effort * EDITS; i++) {
-            JsonNode value =
-                    Edits.of(editable.get(i % editable.size()), signature, random::nextInt);
+            JsonNode value = Edits.of(editable.get(i % editable.size()), signature, random::nextInt);
             add(new TinyInput(value, value.toString(), EDITED), inputs);
         }
         return inputs;

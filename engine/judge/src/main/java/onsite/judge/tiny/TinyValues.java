@@ -76,18 +76,13 @@ record TinyValues(Domain domain, Domain all, Style style, Choices choices) {
             return array(numbers(size));
         }
         boolean isText = element == Type.Scalar.STRING;
-        if (depth == 0
-                && depth(element) == 1
-                && !(element instanceof Type.Linked)
-                && domain.isRectangular()) {
+        if (depth == 0 && depth(element) == 1 && !(element instanceof Type.Linked) && domain.isRectangular()) {
             return table(size, isText);
         }
         ArrayNode list = NODES.arrayNode();
         for (int i = 0; i < size; i++) {
             int length =
-                    choices.between(
-                            domain.shortest(depth + 1),
-                            Math.min(domain.longest(depth + 1), PART_LENGTH_MAX));
+                    choices.between(domain.shortest(depth + 1), Math.min(domain.longest(depth + 1), PART_LENGTH_MAX));
             list.add(of(element, length, depth + 1));
         }
         return list;

@@ -26,8 +26,7 @@ import onsite.workshop.run.StandardRun;
 public final class CardCheck {
     private static final long MEMORY_BYTES = 256L << 20;
     private static final Allowance ALLOWANCE =
-            new Allowance(
-                    Duration.ofSeconds(10), Duration.ofSeconds(60), MEMORY_BYTES, 1 << 16, 64);
+            new Allowance(Duration.ofSeconds(10), Duration.ofSeconds(60), MEMORY_BYTES, 1 << 16, 64);
     private static final int SHOWN_CHARACTERS = 400;
 
     private final Workshop workshop;
@@ -48,18 +47,16 @@ public final class CardCheck {
         }
     }
 
-    private static Optional<String> fault(Workplace place, Code code)
-            throws IOException, InterruptedException {
+    private static Optional<String> fault(Workplace place, Code code) throws IOException, InterruptedException {
         StandardLanguage language = place.languages().of(code.language());
         Optional<String> missing = language.missing();
         if (missing.isPresent()) {
-            return Optional.of(
-                    "its code can't be run: " + code.language().label() + ": " + missing.get());
+            return Optional.of("its code can't be run: " + code.language().label() + ": " + missing.get());
         }
         var files = new TreeMap<>(Map.of(fileName(code.language()), code.source() + "\n"));
         return switch (language.build(files, Optional.empty(), MEMORY_BYTES)) {
             case Compilation.Rejected(List<CompilerMessage> messages) ->
-                    Optional.of("its code does not compile: " + shown(messages));
+                Optional.of("its code does not compile: " + shown(messages));
             case Compilation.Done(StandardProgram program) -> {
                 try (program) {
                     yield fault(code, run(place, program));
@@ -76,8 +73,7 @@ public final class CardCheck {
         };
     }
 
-    private static StandardRun run(Workplace place, StandardProgram program)
-            throws IOException, InterruptedException {
+    private static StandardRun run(Workplace place, StandardProgram program) throws IOException, InterruptedException {
         var launch = new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE);
         return place.runner().run(launch, out -> {});
     }
@@ -85,31 +81,24 @@ public final class CardCheck {
     private static Optional<String> fault(Code code, StandardRun run) {
         String said = run.errors().text().strip();
         if (!run.endedByItself()) {
-            return Optional.of(
-                    "its code was ended for its use of "
-                            + switch (run.ending()) {
-                                case CPU, WALL, FAILED -> "time";
-                                case OUTPUT, ANSWERS -> "output";
-                                case MEMORY, COMPLETE, DIED -> "memory";
-                            });
+            return Optional.of("its code was ended for its use of "
+                    + switch (run.ending()) {
+                        case CPU, WALL, FAILED -> "time";
+                        case OUTPUT, ANSWERS -> "output";
+                        case MEMORY, COMPLETE, DIED -> "memory";
+                    });
         }
         if (run.exit().status() != 0) {
-            return Optional.of(
-                    "its code ends with status " + run.exit().status() + ": " + shortened(said));
+            return Optional.of("its code ends with status " + run.exit().status() + ": " + shortened(said));
         }
         if (!said.isEmpty()) {
             return Optional.of(
-                    "its code writes to the standard error, which the card does not show: "
-                            + shortened(said));
+                    "its code writes to the standard error, which the card does not show: " + shortened(said));
         }
         String printed = run.output().text().replaceFirst("\n+$", "");
         return printed.equals(code.prints())
                 ? Optional.empty()
-                : Optional.of(
-                        "its code prints\n"
-                                + shortened(printed)
-                                + "\nand the card says\n"
-                                + code.prints());
+                : Optional.of("its code prints\n" + shortened(printed) + "\nand the card says\n" + code.prints());
     }
 
     private static String shown(List<CompilerMessage> messages) {

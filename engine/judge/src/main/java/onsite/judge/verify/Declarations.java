@@ -20,8 +20,7 @@ final class Declarations {
     private Optional<EquivalentMutant> of(Mutant mutant) {
         return entries.stream()
                 .filter(entry ->
-                        entry.line().equals(mutant.lineFrom())
-                                && entry.mutant().equals(mutant.lineTo()))
+                        entry.line().equals(mutant.lineFrom()) && entry.mutant().equals(mutant.lineTo()))
                 .findFirst();
     }
 
@@ -44,13 +43,11 @@ final class Declarations {
     List<String> stale() {
         return entries.stream()
                 .filter(entry -> !alive.contains(entry))
-                .map(entry ->
-                        "mutants.yaml:"
+                .map(
+                        entry -> "mutants.yaml:"
                                 + entry.at()
                                 + (dead.contains(entry)
-                                        ? ": the tests do kill '"
-                                                + entry.mutant()
-                                                + "': take the entry out"
+                                        ? ": the tests do kill '" + entry.mutant() + "': take the entry out"
                                         : ": no mutant makes '"
                                                 + entry.mutant()
                                                 + "' of '"

@@ -28,8 +28,7 @@ final class Edits {
     /// @param shownStart of what surrounds the part and makes the change readable
     /// @param shownEnd after that
     void replace(int start, int end, String replacement, int shownStart, int shownEnd) {
-        if (text.substring(start, end).equals(replacement)
-                || !seen.add(new Change(start, end, replacement))) {
+        if (text.substring(start, end).equals(replacement) || !seen.add(new Change(start, end, replacement))) {
             return;
         }
         int from = Math.max(shownStart, start - SHOWN_AROUND);
@@ -39,19 +38,19 @@ final class Edits {
         int lineStart = text.lastIndexOf('\n', start - 1) + 1;
         int lineEnd = text.indexOf('\n', Math.max(start, end - 1));
         lineEnd = lineEnd < 0 ? text.length() : lineEnd;
-        mutants.add(
-                new Mutant(
-                        1 + (int) text.substring(0, start).chars().filter(c -> c == '\n').count(),
-                        oneLine(before + text.substring(start, end) + after),
-                        oneLine(before + replacement + after),
-                        oneLine(text.substring(lineStart, lineEnd)),
-                        oneLine(
-                                text.substring(lineStart, start)
-                                        + replacement
-                                        + text.substring(end, lineEnd)),
-                        start,
-                        end,
-                        replacement));
+        mutants.add(new Mutant(
+                1
+                        + (int) text.substring(0, start)
+                                .chars()
+                                .filter(c -> c == '\n')
+                                .count(),
+                oneLine(before + text.substring(start, end) + after),
+                oneLine(before + replacement + after),
+                oneLine(text.substring(lineStart, lineEnd)),
+                oneLine(text.substring(lineStart, start) + replacement + text.substring(end, lineEnd)),
+                start,
+                end,
+                replacement));
     }
 
     private static String oneLine(String part) {

@@ -28,18 +28,17 @@ import java.util.Set;
 /// Knows by its shape the code whose changes nothing can notice, or that teach nothing: capacities,
 /// seeds, the middle of a search, a comparison whose sides may be equal without a difference.
 final class Equivalences {
-    private static final Set<String> WITH_CAPACITY =
-            Set.of(
-                    "ArrayList",
-                    "ArrayDeque",
-                    "BitSet",
-                    "HashMap",
-                    "HashSet",
-                    "LinkedHashMap",
-                    "LinkedHashSet",
-                    "PriorityQueue",
-                    "StringBuilder",
-                    "Vector");
+    private static final Set<String> WITH_CAPACITY = Set.of(
+            "ArrayList",
+            "ArrayDeque",
+            "BitSet",
+            "HashMap",
+            "HashSet",
+            "LinkedHashMap",
+            "LinkedHashSet",
+            "PriorityQueue",
+            "StringBuilder",
+            "Vector");
     private static final long ROUND_NUMBER_MIN = 10_000;
 
     private Equivalences() {}
@@ -76,8 +75,7 @@ final class Equivalences {
 
     /// Whether a `+` seems to join texts, of which there is no difference.
     static boolean joinsText(BinaryTree tree) {
-        return tree.getKind() == Tree.Kind.PLUS
-                && (isText(tree.getLeftOperand()) || isText(tree.getRightOperand()));
+        return tree.getKind() == Tree.Kind.PLUS && (isText(tree.getLeftOperand()) || isText(tree.getRightOperand()));
     }
 
     static boolean isText(ExpressionTree tree) {
@@ -98,15 +96,15 @@ final class Equivalences {
         TreePath path = outsideParentheses(comparison);
         Tree inner = path.getLeaf();
         return switch (path.getParentPath().getLeaf()) {
-            case ConditionalExpressionTree choice when choice.getCondition() == inner ->
-                    sides.equals(texts(choice.getTrueExpression(), choice.getFalseExpression()));
-            case IfTree choice when choice.getCondition() == inner ->
-                    choice.getElseStatement() == null
-                            && only(choice.getThenStatement())
-                                    instanceof ExpressionStatementTree statement
-                            && statement.getExpression() instanceof AssignmentTree assignment
-                            && sides.equals(
-                                    texts(assignment.getVariable(), assignment.getExpression()));
+            case ConditionalExpressionTree choice
+            when choice.getCondition() == inner ->
+                sides.equals(texts(choice.getTrueExpression(), choice.getFalseExpression()));
+            case IfTree choice
+            when choice.getCondition() == inner ->
+                choice.getElseStatement() == null
+                        && only(choice.getThenStatement()) instanceof ExpressionStatementTree statement
+                        && statement.getExpression() instanceof AssignmentTree assignment
+                        && sides.equals(texts(assignment.getVariable(), assignment.getExpression()));
             default -> false;
         };
     }
@@ -174,9 +172,7 @@ final class Equivalences {
 
     private static boolean isDimension(TreePath expression) {
         Tree inner = expression.getLeaf();
-        for (TreePath path = expression.getParentPath();
-                path != null;
-                path = path.getParentPath()) {
+        for (TreePath path = expression.getParentPath(); path != null; path = path.getParentPath()) {
             Tree tree = path.getLeaf();
             if (tree instanceof NewArrayTree array) {
                 return array.getDimensions().contains(inner);
@@ -200,10 +196,9 @@ final class Equivalences {
             return alone ? List.of(-value) : List.of(-value, value + 1);
         }
         if (isDimension(literal)) {
-            boolean less =
-                    parent instanceof NewArrayTree
-                            || parent.getKind() == Tree.Kind.PLUS
-                            || parent.getKind() == Tree.Kind.MULTIPLY;
+            boolean less = parent instanceof NewArrayTree
+                    || parent.getKind() == Tree.Kind.PLUS
+                    || parent.getKind() == Tree.Kind.MULTIPLY;
             return less && value > 0 ? List.of(value - 1) : List.of();
         }
         if (parent instanceof ArrayAccessTree && value > 0) {

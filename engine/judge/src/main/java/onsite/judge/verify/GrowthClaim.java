@@ -36,10 +36,9 @@ final class GrowthClaim {
         Map<PackagedSubmission, Optional<Growth>> shown = new LinkedHashMap<>();
         accepted.forEach((solution, judgement) ->
                 shown.put(solution, judgement.complexity().flatMap(MeasuredComplexity::measured)));
-        Optional<PackagedSubmission> reference =
-                accepted.keySet().stream()
-                        .filter(each -> each.file().equals(solutions.referenceFile(problem)))
-                        .findFirst();
+        Optional<PackagedSubmission> reference = accepted.keySet().stream()
+                .filter(each -> each.file().equals(solutions.referenceFile(problem)))
+                .findFirst();
         List<String> contradictions = new ArrayList<>();
         for (PackagedSubmission solution : doubted(problem.complexity().time(), shown, reference)) {
             if (contradiction(problem, solution).isPresent()) {
@@ -53,8 +52,7 @@ final class GrowthClaim {
     /// the reference's if nobody shows what is.
     ///
     /// @param shown growth of each solution, where the run that judged it shows one
-    static <T> List<T> doubted(
-            Growth claimed, Map<T, Optional<Growth>> shown, Optional<T> reference) {
+    static <T> List<T> doubted(Growth claimed, Map<T, Optional<Growth>> shown, Optional<T> reference) {
         List<T> doubted = new ArrayList<>();
         shown.forEach((solution, growth) -> {
             if (growth.filter(other -> other != claimed).isPresent()) {
@@ -71,26 +69,19 @@ final class GrowthClaim {
     /// many sizes as it takes. Silent unless the growth is clear.
     private Optional<String> contradiction(Problem problem, PackagedSubmission packaged)
             throws IOException, InterruptedException {
-        return judge.judge(
-                        problem,
-                        AcceptedSolutions.read(problem, packaged),
-                        new Scope.All(),
-                        Progress.NONE)
+        return judge.judge(problem, AcceptedSolutions.read(problem, packaged), new Scope.All(), Progress.NONE)
                 .complexity()
-                .flatMap(complexity ->
-                        complexity
-                                .measured()
-                                .filter(measured -> measured != complexity.expected())
-                                .map(measured ->
-                                        "problem.yaml says time "
-                                                + complexity.expected().notation()
-                                                + ", but over the scale family "
-                                                + problem.directory().relativize(packaged.file())
-                                                + " grows like "
-                                                + measured.notation()
-                                                + " (exponent "
-                                                + String.format(
-                                                        Locale.ROOT, "%.2f", complexity.exponent())
-                                                + ")"));
+                .flatMap(complexity -> complexity
+                        .measured()
+                        .filter(measured -> measured != complexity.expected())
+                        .map(measured -> "problem.yaml says time "
+                                + complexity.expected().notation()
+                                + ", but over the scale family "
+                                + problem.directory().relativize(packaged.file())
+                                + " grows like "
+                                + measured.notation()
+                                + " (exponent "
+                                + String.format(Locale.ROOT, "%.2f", complexity.exponent())
+                                + ")"));
     }
 }

@@ -12,14 +12,7 @@ package onsite.judge.verify;
 /// @param end after that part
 /// @param replacement what takes its place
 public record Mutant(
-        int line,
-        String from,
-        String to,
-        String lineFrom,
-        String lineTo,
-        int start,
-        int end,
-        String replacement) {
+        int line, String from, String to, String lineFrom, String lineTo, int start, int end, String replacement) {
 
     /// The whole source with the mistake in it.
     ///

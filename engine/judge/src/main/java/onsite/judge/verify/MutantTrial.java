@@ -112,9 +112,8 @@ final class MutantTrial implements AutoCloseable {
         for (int i = 0; i < outcomes.size(); i++) {
             switch (outcomes.get(i)) {
                 case RunLog.Answered(String json, long cpuMicros) ->
-                        answers.add(
-                                new Author.Answered(
-                                        asked.get(i).input(), asked.get(i).expected(), json));
+                    answers.add(new Author.Answered(
+                            asked.get(i).input(), asked.get(i).expected(), json));
                 case RunLog.Misshapen misshapen -> wrong = true;
                 case RunLog.Threw threw -> {
                     wrong = true;

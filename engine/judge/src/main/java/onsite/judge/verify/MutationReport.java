@@ -10,20 +10,18 @@ import java.util.List;
 /// @param declared how many passed them all and are declared equivalent in `mutants.yaml`
 /// @param survivors the others, which passed them all too
 /// @param elapsed from the first to the last, wall time
-public record MutationReport(
-        int made, int killed, int declared, List<Mutant> survivors, Duration elapsed) {
+public record MutationReport(int made, int killed, int declared, List<Mutant> survivors, Duration elapsed) {
     public MutationReport {
         survivors = List.copyOf(survivors);
         if (made != killed + declared + survivors.size()) {
-            throw new IllegalArgumentException(
-                    made
-                            + " mutants were not made of "
-                            + killed
-                            + " killed, "
-                            + declared
-                            + " declared and "
-                            + survivors.size()
-                            + " survivors");
+            throw new IllegalArgumentException(made
+                    + " mutants were not made of "
+                    + killed
+                    + " killed, "
+                    + declared
+                    + " declared and "
+                    + survivors.size()
+                    + " survivors");
         }
     }
 }

@@ -48,18 +48,12 @@ final class MutationTesting {
     private record Compiled(Mutant mutant, JavaProgram program) {}
 
     /// @param faults receives what is wrong with the package, a sentence each
-    MutationReport test(
-            Problem problem,
-            Path reference,
-            List<TestCase> cases,
-            SpareInputs spare,
-            List<String> faults)
+    MutationReport test(Problem problem, Path reference, List<TestCase> cases, SpareInputs spare, List<String> faults)
             throws IOException, InterruptedException, PackageFault {
         long began = System.nanoTime();
         String source = Files.readString(reference);
         JavaProgram original =
-                compiled(problem, source)
-                        .orElseThrow(() -> new PackageFault("the reference does not compile"));
+                compiled(problem, source).orElseThrow(() -> new PackageFault("the reference does not compile"));
         List<Compiled> mutants = distinct(problem, source, original, made(source));
         var declarations = new Declarations(EquivalentMutant.list(problem.directory()));
         int declared = 0;
@@ -67,21 +61,17 @@ final class MutationTesting {
         for (Compiled each : afterSmallTests(problem, cases, original, mutants, declarations)) {
             Verdict verdict = verdict(problem, source, each.mutant());
             // Slower is not wrong: on another machine a declared mutant may be just too slow.
-            boolean survives =
-                    verdict == Verdict.ACCEPTED
-                            || (verdict == Verdict.TIME_LIMIT_EXCEEDED
-                                    && declarations.has(each.mutant()));
+            boolean survives = verdict == Verdict.ACCEPTED
+                    || (verdict == Verdict.TIME_LIMIT_EXCEEDED && declarations.has(each.mutant()));
             if (!survives) {
                 declarations.killed(each.mutant());
             } else if (declarations.survived(each.mutant())) {
                 declared++;
                 spare.difference(each.program())
-                        .ifPresent(input ->
-                                faults.add(
-                                        each.mutant()
-                                                + " is declared equivalent, but differs on "
-                                                + input
-                                                + ": add that input to Tests.java"));
+                        .ifPresent(input -> faults.add(each.mutant()
+                                + " is declared equivalent, but differs on "
+                                + input
+                                + ": add that input to Tests.java"));
             } else {
                 survivors.add(each.mutant());
                 faults.add(each.mutant() + " survives the tests");
@@ -90,23 +80,18 @@ final class MutationTesting {
         int killed = mutants.size() - declared - survivors.size();
         faults.addAll(declarations.stale());
         return new MutationReport(
-                mutants.size(),
-                killed,
-                declared,
-                survivors,
-                Duration.ofNanos(System.nanoTime() - began));
+                mutants.size(), killed, declared, survivors, Duration.ofNanos(System.nanoTime() - began));
     }
 
     private static List<Mutant> made(String source) throws PackageFault {
         try {
             List<Mutant> mutants = Mutator.mutants(source);
             if (mutants.size() > MUTANTS_MAX) {
-                throw new PackageFault(
-                        "the reference makes "
-                                + mutants.size()
-                                + " mutants, and at most "
-                                + MUTANTS_MAX
-                                + " are tried: write a shorter one");
+                throw new PackageFault("the reference makes "
+                        + mutants.size()
+                        + " mutants, and at most "
+                        + MUTANTS_MAX
+                        + " are tried: write a shorter one");
             }
             return mutants;
         } catch (IOException e) {
@@ -115,28 +100,25 @@ final class MutationTesting {
     }
 
     /// Those that compile, but neither to the same code as the original nor as another mutant.
-    private List<Compiled> distinct(
-            Problem problem, String source, JavaProgram original, List<Mutant> mutants)
+    private List<Compiled> distinct(Problem problem, String source, JavaProgram original, List<Mutant> mutants)
             throws IOException, InterruptedException {
         var distinct = new ArrayList<Compiled>();
         for (Mutant mutant : mutants) {
             Optional<JavaProgram> program = compiled(problem, mutant.in(source));
             if (program.isPresent()
                     && !program.get().isSameAs(original)
-                    && distinct.stream()
-                            .noneMatch(other -> program.get().isSameAs(other.program()))) {
+                    && distinct.stream().noneMatch(other -> program.get().isSameAs(other.program()))) {
                 distinct.add(new Compiled(mutant, program.get()));
             }
         }
         return distinct;
     }
 
-    private Optional<JavaProgram> compiled(Problem problem, String source)
-            throws IOException, InterruptedException {
+    private Optional<JavaProgram> compiled(Problem problem, String source) throws IOException, InterruptedException {
         return switch (java.compile(submission(problem, source), problem.signature())) {
             case Compilation.Done(JavaProgram program) -> Optional.of(program);
             case Compilation.Done<?> other ->
-                    throw new IllegalStateException("Java was compiled to " + other.program());
+                throw new IllegalStateException("Java was compiled to " + other.program());
             case Compilation.Rejected<?> rejected -> Optional.empty();
         };
     }
@@ -167,18 +149,17 @@ final class MutationTesting {
         return left;
     }
 
-    private Verdict verdict(Problem problem, String source, Mutant mutant)
-            throws InterruptedException, PackageFault {
+    private Verdict verdict(Problem problem, String source, Mutant mutant) throws InterruptedException, PackageFault {
         Judgement judgement = judge.verdict(problem, submission(problem, mutant.in(source)));
         if (judgement.verdict() == Verdict.JUDGE_ERROR) {
-            throw new PackageFault(
-                    mutant
-                            + " could not be judged: "
-                            + judgement.failure().map(Judgement.Failure::message).orElse(""));
+            throw new PackageFault(mutant
+                    + " could not be judged: "
+                    + judgement.failure().map(Judgement.Failure::message).orElse(""));
         }
         return judgement
                 .followUp()
-                .filter(asked -> asked.failure().filter(it -> !it.test().isEmpty()).isPresent())
+                .filter(asked ->
+                        asked.failure().filter(it -> !it.test().isEmpty()).isPresent())
                 .map(asked -> asked.slow() ? Verdict.TIME_LIMIT_EXCEEDED : Verdict.WRONG_ANSWER)
                 .orElse(judgement.verdict());
     }

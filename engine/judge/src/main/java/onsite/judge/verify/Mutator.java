@@ -75,21 +75,12 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     private static List<Mutant> parsed(String text) throws IOException {
         var javac = ToolProvider.getSystemJavaCompiler();
         var complaints = new DiagnosticCollector<JavaFileObject>();
-        try (var files =
-                javac.getStandardFileManager(complaints, Locale.ROOT, StandardCharsets.UTF_8)) {
-            var task =
-                    (JavacTask)
-                            javac.getTask(
-                                    new StringWriter(),
-                                    files,
-                                    complaints,
-                                    List.of("-proc:none"),
-                                    null,
-                                    List.of(new Source(text)));
+        try (var files = javac.getStandardFileManager(complaints, Locale.ROOT, StandardCharsets.UTF_8)) {
+            var task = (JavacTask) javac.getTask(
+                    new StringWriter(), files, complaints, List.of("-proc:none"), null, List.of(new Source(text)));
             CompilationUnitTree unit = task.parse().iterator().next();
             if (!complaints.getDiagnostics().isEmpty()) {
-                throw new IOException(
-                        complaints.getDiagnostics().getFirst().getMessage(Locale.ROOT));
+                throw new IOException(complaints.getDiagnostics().getFirst().getMessage(Locale.ROOT));
             }
             var mutator = new Mutator(unit, Trees.instance(task).getSourcePositions(), text);
             mutator.scan(unit, null);
@@ -188,8 +179,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
                 replaceOperator(tree, at, operator, operator.boundary());
             }
             boolean covered =
-                    (operator.negates() && isWholeCondition())
-                            || Equivalences.enlargesArray(getCurrentPath());
+                    (operator.negates() && isWholeCondition()) || Equivalences.enlargesArray(getCurrentPath());
             if (!covered) {
                 replaceOperator(tree, at, operator, operator.others());
             }
@@ -209,12 +199,10 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
 
     @Override
-    public @Nullable Void visitCompoundAssignment(
-            CompoundAssignmentTree tree, @Nullable Void nothing) {
+    public @Nullable Void visitCompoundAssignment(CompoundAssignmentTree tree, @Nullable Void nothing) {
         if (!Equivalences.isText(tree.getExpression())) {
             Operator operator = Operator.of(tree.getKind());
-            replaceOperator(
-                    tree, edits.token(end(tree.getVariable())), operator, operator.others());
+            replaceOperator(tree, edits.token(end(tree.getVariable())), operator, operator.others());
         }
         return super.visitCompoundAssignment(tree, null);
     }
@@ -226,8 +214,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
         if (Operator.isOne(tree.getKind()) && !counts && !covered) {
             Operator operator = Operator.of(tree.getKind());
             boolean after =
-                    tree.getKind() == Tree.Kind.POSTFIX_INCREMENT
-                            || tree.getKind() == Tree.Kind.POSTFIX_DECREMENT;
+                    tree.getKind() == Tree.Kind.POSTFIX_INCREMENT || tree.getKind() == Tree.Kind.POSTFIX_DECREMENT;
             int at = after ? edits.token(end(tree.getExpression())) : start(tree);
             replaceOperator(tree, at, operator, operator.others());
         }
@@ -288,8 +275,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
 
     @Override
-    public @Nullable Void visitConditionalExpression(
-            ConditionalExpressionTree tree, @Nullable Void nothing) {
+    public @Nullable Void visitConditionalExpression(ConditionalExpressionTree tree, @Nullable Void nothing) {
         decide(tree.getCondition());
         return super.visitConditionalExpression(tree, null);
     }
@@ -316,8 +302,7 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
 
     @Override
-    public @Nullable Void visitExpressionStatement(
-            ExpressionStatementTree tree, @Nullable Void nothing) {
+    public @Nullable Void visitExpressionStatement(ExpressionStatementTree tree, @Nullable Void nothing) {
         if (!Equivalences.callsConstructor(tree)) {
             remove(tree);
         }
@@ -337,13 +322,10 @@ final class Mutator extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
 
     private void remove(StatementTree tree) {
-        if (Equivalences.isForHeader(getCurrentPath())
-                || Equivalences.isAllOfAnIf(getCurrentPath())) {
+        if (Equivalences.isForHeader(getCurrentPath()) || Equivalences.isAllOfAnIf(getCurrentPath())) {
             return;
         }
-        boolean arrow =
-                parent() instanceof CaseTree branch
-                        && branch.getCaseKind() == CaseTree.CaseKind.RULE;
+        boolean arrow = parent() instanceof CaseTree branch && branch.getCaseKind() == CaseTree.CaseKind.RULE;
         replace(tree, arrow ? "{}" : ";", tree);
     }
 }

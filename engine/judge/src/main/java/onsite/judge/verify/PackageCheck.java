@@ -72,8 +72,7 @@ public final class PackageCheck {
     }
 
     /// @param mutants whether the tests have to kill mutants of the reference, too
-    public PackageReport check(Problem problem, boolean mutants, Listener listener)
-            throws InterruptedException {
+    public PackageReport check(Problem problem, boolean mutants, Listener listener) throws InterruptedException {
         var faults = new ArrayList<String>();
         var warnings = new ArrayList<String>();
         var costs = new EnumMap<Language, SolutionCost>(Language.class);
@@ -89,9 +88,7 @@ public final class PackageCheck {
             var spare = new SpareInputs(problem, tests, runner, checker);
             try (Program bruteForce = solutions.bruteForce(problem)) {
                 spare.difference(bruteForce)
-                        .ifPresent(input ->
-                                faults.add(
-                                        "the brute force and the reference disagree on " + input));
+                        .ifPresent(input -> faults.add("the brute force and the reference disagree on " + input));
             }
             kinds(cases, faults);
             followUps(problem, cases, submissions, faults, warnings);
@@ -101,28 +98,19 @@ public final class PackageCheck {
                 warnings.add("statement.md says '" + word + "', which gives the answer away");
             }
             bans(problem, faults);
-            Map<PackagedSubmission, Judgement> accepted =
-                    judgeAll(problem, submissions, listener, costs, faults);
+            Map<PackagedSubmission, Judgement> accepted = judgeAll(problem, submissions, listener, costs, faults);
             listener.step("growth");
             faults.addAll(growthClaim.contradictions(problem, accepted));
             costs.values().stream()
                     .filter(SolutionCost::isMoreThanHalf)
-                    .forEach(cost ->
-                            warnings.add(
-                                    "submissions/accepted in "
-                                            + cost.language().label()
-                                            + " needs more than half of its CPU limit: "
-                                            + cost));
+                    .forEach(cost -> warnings.add("submissions/accepted in "
+                            + cost.language().label()
+                            + " needs more than half of its CPU limit: "
+                            + cost));
             if (mutants) {
                 listener.step("mutants");
-                mutation =
-                        Optional.of(
-                                this.mutation.test(
-                                        problem,
-                                        solutions.referenceFile(problem),
-                                        cases,
-                                        spare,
-                                        faults));
+                mutation = Optional.of(
+                        this.mutation.test(problem, solutions.referenceFile(problem), cases, spare, faults));
             }
         } catch (PackageFault e) {
             faults.add(String.valueOf(e.getMessage()));
@@ -130,17 +118,11 @@ public final class PackageCheck {
             faults.add("could not be checked: " + e.getMessage());
         }
         return new PackageReport(
-                faults,
-                warnings,
-                testCount,
-                submissions.size(),
-                List.copyOf(costs.values()),
-                mutation);
+                faults, warnings, testCount, submissions.size(), List.copyOf(costs.values()), mutation);
     }
 
     /// Judges only the accepted solutions.
-    public PackageReport checkSolutions(Problem problem, Listener listener)
-            throws InterruptedException {
+    public PackageReport checkSolutions(Problem problem, Listener listener) throws InterruptedException {
         var faults = new ArrayList<String>();
         var costs = new EnumMap<Language, SolutionCost>(Language.class);
         List<PackagedSubmission> all = PackagedSubmission.list(problem.directory());
@@ -158,12 +140,7 @@ public final class PackageCheck {
             faults.add("could not be checked: " + e.getMessage());
         }
         return new PackageReport(
-                faults,
-                List.of(),
-                testCount,
-                accepted.size(),
-                List.copyOf(costs.values()),
-                Optional.empty());
+                faults, List.of(), testCount, accepted.size(), List.copyOf(costs.values()), Optional.empty());
     }
 
     /// @return the judgements of those that were accepted
@@ -181,12 +158,7 @@ public final class PackageCheck {
         for (PackagedSubmission submission : submissions) {
             if (!AcceptedSolutions.isBruteForce(submission)) {
                 listener.step(problem.directory().relativize(submission.file()).toString());
-                verdict(
-                                problem,
-                                submission,
-                                Optional.ofNullable(judged.get(submission)),
-                                costs,
-                                faults)
+                verdict(problem, submission, Optional.ofNullable(judged.get(submission)), costs, faults)
                         .filter(judgement -> judgement.verdict() == Verdict.ACCEPTED)
                         .filter(_ -> !submission.expectsFollowUp())
                         .ifPresent(judgement -> accepted.put(submission, judgement));
@@ -197,22 +169,14 @@ public final class PackageCheck {
 
     private void examples(Problem problem, List<TestCase> cases, List<String> faults)
             throws IOException, InterruptedException, PackageFault {
-        solutions
-                .contradictedExample(problem)
-                .ifPresent(fault -> faults.add("statement.md: " + fault));
+        solutions.contradictedExample(problem).ifPresent(fault -> faults.add("statement.md: " + fault));
         for (TestCase test : cases) {
             if (test.kind() == TestCase.Kind.SAMPLE) {
                 judge.validate(problem, test.input())
-                        .ifPresent(reason ->
-                                faults.add(
-                                        "statement.md: " + test.name() + " is invalid: " + reason));
+                        .ifPresent(reason -> faults.add("statement.md: " + test.name() + " is invalid: " + reason));
                 judge.followUp(problem, test.input())
                         .ifPresent(question ->
-                                faults.add(
-                                        "statement.md: "
-                                                + test.name()
-                                                + " is beyond the known task: "
-                                                + question));
+                                faults.add("statement.md: " + test.name() + " is beyond the known task: " + question));
             }
         }
     }
@@ -220,20 +184,18 @@ public final class PackageCheck {
     private void bruteForce(Problem problem, List<TestCase> cases, List<String> faults)
             throws IOException, InterruptedException, PackageFault {
         List<TestCase> small = cases.stream().filter(TestCase::isSmall).toList();
-        List<String> answers =
-                solutions.answerByBruteForce(problem, small.stream().map(TestCase::input).toList());
+        List<String> answers = solutions.answerByBruteForce(
+                problem, small.stream().map(TestCase::input).toList());
         for (int i = 0; i < small.size(); i++) {
             TestCase test = small.get(i);
-            Optional<String> mismatch =
-                    checker.mismatch(problem, test.input(), test.expected(), answers.get(i));
+            Optional<String> mismatch = checker.mismatch(problem, test.input(), test.expected(), answers.get(i));
             if (mismatch.isPresent()) {
-                faults.add(
-                        "the brute force answers "
-                                + shortened(answers.get(i))
-                                + " to test '"
-                                + test.name()
-                                + "', the reference "
-                                + shortened(test.expected()));
+                faults.add("the brute force answers "
+                        + shortened(answers.get(i))
+                        + " to test '"
+                        + test.name()
+                        + "', the reference "
+                        + shortened(test.expected()));
                 return; // one is enough to begin with
             }
         }
@@ -246,14 +208,9 @@ public final class PackageCheck {
     private void selfAgreement(Problem problem, List<TestCase> small, List<String> faults)
             throws IOException, InterruptedException, PackageFault {
         for (TestCase test : small) {
-            Optional<String> mismatch =
-                    checker.examined(problem, test.input(), test.expected(), test.expected());
+            Optional<String> mismatch = checker.examined(problem, test.input(), test.expected(), test.expected());
             if (mismatch.isPresent()) {
-                faults.add(
-                        "check refuses the reference's answer to test '"
-                                + test.name()
-                                + "': "
-                                + mismatch.get());
+                faults.add("check refuses the reference's answer to test '" + test.name() + "': " + mismatch.get());
                 return;
             }
         }
@@ -274,11 +231,7 @@ public final class PackageCheck {
 
     private static void kinds(List<TestCase> cases, List<String> faults) {
         for (TestCase.Kind kind :
-                EnumSet.of(
-                        TestCase.Kind.SAMPLE,
-                        TestCase.Kind.EDGE,
-                        TestCase.Kind.RANDOM,
-                        TestCase.Kind.SCALE)) {
+                EnumSet.of(TestCase.Kind.SAMPLE, TestCase.Kind.EDGE, TestCase.Kind.RANDOM, TestCase.Kind.SCALE)) {
             if (cases.stream().noneMatch(test -> test.kind() == kind && test.isKnown())) {
                 faults.add(
                         kind == TestCase.Kind.SAMPLE
@@ -286,9 +239,7 @@ public final class PackageCheck {
                                 : "Tests.java has no "
                                         + kind.name().toLowerCase(Locale.ROOT)
                                         + " tests"
-                                        + (cases.stream().allMatch(TestCase::isKnown)
-                                                ? ""
-                                                : " inside the known task"));
+                                        + (cases.stream().allMatch(TestCase::isKnown) ? "" : " inside the known task"));
             }
         }
     }
@@ -299,8 +250,10 @@ public final class PackageCheck {
             List<PackagedSubmission> submissions,
             List<String> faults,
             List<String> warnings) {
-        List<String> questions =
-                cases.stream().filter(test -> !test.isKnown()).map(TestCase::followUp).toList();
+        List<String> questions = cases.stream()
+                .filter(test -> !test.isKnown())
+                .map(TestCase::followUp)
+                .toList();
         if (questions.isEmpty()
                 && problem.complexity().usual().isEmpty()
                 && problem.limits().followUpBans().isEmpty()) {
@@ -309,8 +262,7 @@ public final class PackageCheck {
         questions.stream()
                 .filter(text -> !text.endsWith("?"))
                 .findFirst()
-                .ifPresent(text ->
-                        faults.add("Tests.java: known must ask a question, not '" + text + "'"));
+                .ifPresent(text -> faults.add("Tests.java: known must ask a question, not '" + text + "'"));
         if (problem.statement().lines().noneMatch("## Follow-up"::equals)) {
             faults.add("statement.md must end with a section ## Follow-up");
         }
@@ -320,29 +272,27 @@ public final class PackageCheck {
     }
 
     /// What is wrong with the follow-up that an accepted program got, or didn't get.
-    private Optional<String> followUpFault(
-            Problem problem, PackagedSubmission packaged, Judgement judgement)
+    private Optional<String> followUpFault(Problem problem, PackagedSubmission packaged, Judgement judgement)
             throws IOException, InterruptedException {
         Optional<Judgement.FollowUp> followUp = judgement.followUp();
         if (packaged.solvesEverything()) {
-            return followUp.map(asked ->
-                    " got a follow-up, so it belongs in follow_up: "
-                            + asked.question()
-                            + asked.failure().map(PackageCheck::cause).orElse(""));
+            return followUp.map(asked -> " got a follow-up, so it belongs in follow_up: "
+                    + asked.question()
+                    + asked.failure().map(PackageCheck::cause).orElse(""));
         }
         if (!packaged.expectsFollowUp() || followUp.isPresent()) {
             return Optional.empty();
         }
         Submission code = AcceptedSolutions.read(problem, packaged); // its growth may earn one
-        return judge.judge(problem, code, new Scope.All(), Progress.NONE).followUp().isPresent()
+        return judge.judge(problem, code, new Scope.All(), Progress.NONE)
+                        .followUp()
+                        .isPresent()
                 ? Optional.empty()
                 : Optional.of(" was accepted without a follow-up");
     }
 
     private static String cause(Judgement.Failure failure) {
-        return ": "
-                + (failure.test().isEmpty() ? "" : "test '" + failure.test() + "', ")
-                + failure.message();
+        return ": " + (failure.test().isEmpty() ? "" : "test '" + failure.test() + "', ") + failure.message();
     }
 
     private static void presence(List<PackagedSubmission> submissions, List<String> faults) {
@@ -362,12 +312,11 @@ public final class PackageCheck {
             }
         }
         if (wrong < WRONG_ANSWERS_MIN) {
-            faults.add(
-                    "submissions/wrong_answer has "
-                            + wrong
-                            + " files; at least "
-                            + WRONG_ANSWERS_MIN
-                            + " are asked for");
+            faults.add("submissions/wrong_answer has "
+                    + wrong
+                    + " files; at least "
+                    + WRONG_ANSWERS_MIN
+                    + " are asked for");
         }
         if (slow == 0) {
             faults.add("submissions/time_limit_exceeded is empty: show what is too slow");
@@ -384,20 +333,16 @@ public final class PackageCheck {
             List<String> faults)
             throws IOException, InterruptedException, PackageFault {
         if (!judge.toolchain(packaged.language()).isPresent()) {
-            faults.add(
-                    packaged.language().label()
-                            + " is not installed: "
-                            + judge.toolchain(packaged.language()).advice());
+            faults.add(packaged.language().label()
+                    + " is not installed: "
+                    + judge.toolchain(packaged.language()).advice());
             return Optional.empty();
         }
         Judgement judgement =
-                known.isPresent()
-                        ? known.get()
-                        : judge.verdict(problem, AcceptedSolutions.read(problem, packaged));
+                known.isPresent() ? known.get() : judge.verdict(problem, AcceptedSolutions.read(problem, packaged));
         Path file = problem.directory().relativize(packaged.file());
         if (judgement.verdict() == Verdict.ACCEPTED) {
-            followUpFault(problem, packaged, judgement)
-                    .ifPresent(fault -> faults.add(file + fault));
+            followUpFault(problem, packaged, judgement).ifPresent(fault -> faults.add(file + fault));
         }
         if (judgement.verdict() == Verdict.ACCEPTED && !packaged.expectsFollowUp()) {
             costs.merge(
@@ -406,14 +351,13 @@ public final class PackageCheck {
                     (one, other) -> one.slowest().compareTo(other.slowest()) < 0 ? other : one);
         }
         if (judgement.verdict() != packaged.expected()) {
-            faults.add(
-                    file
-                            + " earned "
-                            + judgement.verdict().label()
-                            + (judgement.followUp().isPresent() ? " with a follow-up" : "")
-                            + ", its folder says "
-                            + packaged.expected().label()
-                            + judgement.failure().map(PackageCheck::cause).orElse(""));
+            faults.add(file
+                    + " earned "
+                    + judgement.verdict().label()
+                    + (judgement.followUp().isPresent() ? " with a follow-up" : "")
+                    + ", its folder says "
+                    + packaged.expected().label()
+                    + judgement.failure().map(PackageCheck::cause).orElse(""));
         }
         return Optional.of(judgement);
     }
@@ -429,20 +373,17 @@ public final class PackageCheck {
     /// If the limit for a language hasn't been measured yet, the run that judges its reference also
     /// measures it.
     private void measureLimits(
-            Problem problem,
-            List<PackagedSubmission> submissions,
-            Map<PackagedSubmission, Judgement> judged)
+            Problem problem, List<PackagedSubmission> submissions, Map<PackagedSubmission, Judgement> judged)
             throws IOException, InterruptedException {
         for (PackagedSubmission submission : submissions) {
             Language language = submission.language();
             if (AcceptedSolutions.isReference(submission)
                     && judge.toolchain(language).isPresent()
                     && !limits.isKnown(problem, language)) {
-                Judgement found =
-                        judge.verdict(
-                                problem,
-                                AcceptedSolutions.read(problem, submission),
-                                problem.limits().cpuMax());
+                Judgement found = judge.verdict(
+                        problem,
+                        AcceptedSolutions.read(problem, submission),
+                        problem.limits().cpuMax());
                 if (found.verdict() == Verdict.ACCEPTED && found.followUp().isEmpty()) {
                     limits.remember(problem, language, slowestMicros(found));
                     judged.put(submission, found);

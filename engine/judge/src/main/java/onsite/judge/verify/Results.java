@@ -34,15 +34,12 @@ final class Results {
 
     private static boolean isConstant(ExpressionTree value) {
         return value instanceof LiteralTree
-                || (value instanceof UnaryTree unary
-                        && unary.getExpression() instanceof LiteralTree);
+                || (value instanceof UnaryTree unary && unary.getExpression() instanceof LiteralTree);
     }
 
     private static List<String> others(Tree type) {
         if (type instanceof PrimitiveTypeTree primitive) {
-            return primitive.getPrimitiveTypeKind() == TypeKind.BOOLEAN
-                    ? List.of("true", "false")
-                    : List.of("0");
+            return primitive.getPrimitiveTypeKind() == TypeKind.BOOLEAN ? List.of("true", "false") : List.of("0");
         }
         return type.toString().equals("String") ? List.of("\"\"") : List.of("null");
     }

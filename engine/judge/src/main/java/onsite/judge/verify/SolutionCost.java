@@ -11,9 +11,7 @@ public record SolutionCost(Language language, Duration slowest, Duration limit) 
     /// `31 ms of 1.0 s`
     @Override
     public String toString() {
-        return slowest.toMillis()
-                + " ms of "
-                + String.format(Locale.ROOT, "%.1f s", limit.toMillis() / 1e3);
+        return slowest.toMillis() + " ms of " + String.format(Locale.ROOT, "%.1f s", limit.toMillis() / 1e3);
     }
 
     boolean isMoreThanHalf() {

@@ -37,20 +37,17 @@ final class SpareInputs {
     }
 
     /// The first input on which a program throws, or answers differently from the reference.
-    Optional<String> difference(Program program)
-            throws IOException, InterruptedException, PackageFault {
+    Optional<String> difference(Program program) throws IOException, InterruptedException, PackageFault {
         if (cases.isEmpty()) {
             return Optional.empty();
         }
         var micros = new AtomicLong();
-        RunLog log =
-                runner.run(
-                        program,
-                        problem.limits(),
-                        BUDGET,
-                        cases.stream().map(TestCase::input).toList(),
-                        (_, outcome) ->
-                                micros.addAndGet(outcome.cpuMicros()) < BUDGET.toNanos() / 1_000);
+        RunLog log = runner.run(
+                program,
+                problem.limits(),
+                BUDGET,
+                cases.stream().map(TestCase::input).toList(),
+                (_, outcome) -> micros.addAndGet(outcome.cpuMicros()) < BUDGET.toNanos() / 1_000);
         for (int i = 0; i < log.outcomes().size(); i++) {
             TestCase test = cases.get(i);
             if (!(log.outcomes().get(i) instanceof RunLog.Answered answered)

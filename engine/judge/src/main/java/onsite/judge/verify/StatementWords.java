@@ -15,37 +15,34 @@ import onsite.exercise.Signature;
 final class StatementWords {
     /// For each topic that is a technique, what it is called in a sentence. Topics such as
     /// `linked-list` say what the input is, and are left out.
-    private static final Map<String, List<String>> TECHNIQUES =
-            Map.ofEntries(
-                    Map.entry("backtracking", List.of("backtrack", "backtracking")),
-                    Map.entry("binary-search", List.of("binary search", "bisection", "bisect")),
-                    Map.entry("bitmask-dp", List.of("bitmask", "dynamic programming")),
-                    Map.entry("breadth-first-search", List.of("breadth-first", "bfs")),
-                    Map.entry("depth-first-search", List.of("depth-first", "dfs")),
-                    Map.entry("digit-dp", List.of("dynamic programming")),
-                    Map.entry("divide-and-conquer", List.of("divide and conquer")),
-                    Map.entry(
-                            "dynamic-programming",
-                            List.of("dynamic programming", "memoization", "memoize", "memoise")),
-                    Map.entry("greedy", List.of("greedy", "greedily")),
-                    Map.entry("hash-map", List.of("hash map", "hash table", "dictionary")),
-                    Map.entry("hash-set", List.of("hash set", "hash table")),
-                    Map.entry("heap", List.of("heap", "priority queue")),
-                    Map.entry("interval-dp", List.of("dynamic programming")),
-                    Map.entry("monotonic-stack", List.of("stack", "monotonic")),
-                    Map.entry("prefix-function", List.of("prefix function")),
-                    Map.entry("prefix-sums", List.of("prefix sum", "prefix sums")),
-                    Map.entry("queue", List.of("queue")),
-                    Map.entry("quickselect", List.of("quickselect", "pivot")),
-                    Map.entry("recursion", List.of("recursion", "recursive", "recursively")),
-                    Map.entry("sliding-window", List.of("sliding window")),
-                    Map.entry("stack", List.of("stack")),
-                    Map.entry("suffix-array", List.of("suffix array")),
-                    Map.entry("topological-sort", List.of("topological")),
-                    Map.entry("tree-dp", List.of("dynamic programming")),
-                    Map.entry("trie", List.of("trie", "prefix tree")),
-                    Map.entry("two-pointers", List.of("two pointers", "two-pointer")),
-                    Map.entry("union-find", List.of("union-find", "disjoint set")));
+    private static final Map<String, List<String>> TECHNIQUES = Map.ofEntries(
+            Map.entry("backtracking", List.of("backtrack", "backtracking")),
+            Map.entry("binary-search", List.of("binary search", "bisection", "bisect")),
+            Map.entry("bitmask-dp", List.of("bitmask", "dynamic programming")),
+            Map.entry("breadth-first-search", List.of("breadth-first", "bfs")),
+            Map.entry("depth-first-search", List.of("depth-first", "dfs")),
+            Map.entry("digit-dp", List.of("dynamic programming")),
+            Map.entry("divide-and-conquer", List.of("divide and conquer")),
+            Map.entry("dynamic-programming", List.of("dynamic programming", "memoization", "memoize", "memoise")),
+            Map.entry("greedy", List.of("greedy", "greedily")),
+            Map.entry("hash-map", List.of("hash map", "hash table", "dictionary")),
+            Map.entry("hash-set", List.of("hash set", "hash table")),
+            Map.entry("heap", List.of("heap", "priority queue")),
+            Map.entry("interval-dp", List.of("dynamic programming")),
+            Map.entry("monotonic-stack", List.of("stack", "monotonic")),
+            Map.entry("prefix-function", List.of("prefix function")),
+            Map.entry("prefix-sums", List.of("prefix sum", "prefix sums")),
+            Map.entry("queue", List.of("queue")),
+            Map.entry("quickselect", List.of("quickselect", "pivot")),
+            Map.entry("recursion", List.of("recursion", "recursive", "recursively")),
+            Map.entry("sliding-window", List.of("sliding window")),
+            Map.entry("stack", List.of("stack")),
+            Map.entry("suffix-array", List.of("suffix array")),
+            Map.entry("topological-sort", List.of("topological")),
+            Map.entry("tree-dp", List.of("dynamic programming")),
+            Map.entry("trie", List.of("trie", "prefix tree")),
+            Map.entry("two-pointers", List.of("two pointers", "two-pointer")),
+            Map.entry("union-find", List.of("union-find", "disjoint set")));
 
     private static final Pattern FENCED = Pattern.compile("(?ms)^ {0,3}```.*?^ {0,3}```");
 
@@ -53,9 +50,7 @@ final class StatementWords {
 
     static List<String> givingAway(Problem problem) {
         return givingAway(
-                problem.name() + " " + parameters(problem.signature()),
-                problem.topics(),
-                problem.statement());
+                problem.name() + " " + parameters(problem.signature()), problem.topics(), problem.statement());
     }
 
     private static String parameters(Signature signature) {

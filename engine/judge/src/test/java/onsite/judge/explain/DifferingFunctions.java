@@ -18,8 +18,7 @@ final class DifferingFunctions {
     private DifferingFunctions() {}
 
     static Signature function(String text) {
-        return new Signature.Function(
-                Signature.Method.parse(text), new Signature.Answer.Returned());
+        return new Signature.Function(Signature.Method.parse(text), new Signature.Answer.Returned());
     }
 
     static JsonNode parsed(String json) {
@@ -37,13 +36,10 @@ final class DifferingFunctions {
             Predicate<JsonNode> valid,
             Function<JsonNode, Object> right,
             Function<JsonNode, Object> wrong) {
-        Trial trial =
-                inputs ->
-                        inputs.stream()
-                                .map(DifferingFunctions::parsed)
-                                .map(each ->
-                                        valid.test(each) ? differing(each, right, wrong) : none())
-                                .toList();
+        Trial trial = inputs -> inputs.stream()
+                .map(DifferingFunctions::parsed)
+                .map(each -> valid.test(each) ? differing(each, right, wrong) : none())
+                .toList();
         try {
             assertThat(trial.of(List.of(input)).getFirst()).isPresent();
             List<Shrinking.Found> found = new Shrinking(signature, trial, () -> false).from(input);
@@ -63,8 +59,6 @@ final class DifferingFunctions {
             JsonNode input, Function<JsonNode, Object> right, Function<JsonNode, Object> wrong) {
         String expected = String.valueOf(right.apply(input));
         String actual = String.valueOf(wrong.apply(input));
-        return expected.equals(actual)
-                ? Optional.empty()
-                : Optional.of(new Trial.Failing(expected, actual));
+        return expected.equals(actual) ? Optional.empty() : Optional.of(new Trial.Failing(expected, actual));
     }
 }

@@ -26,8 +26,7 @@ class GrowthFitTest {
 
     /// @param noise standard deviation of the logarithm of each time
     /// @param drift exponent that caches and garbage collectors add
-    private static Curve curve(
-            Growth growth, Random random, Random noises, double noise, double drift) {
+    private static Curve curve(Growth growth, Random random, Random noises, double noise, double drift) {
         boolean exponential = growth == Growth.EXPONENTIAL;
         int count = 4 + random.nextInt(4);
         double first = exponential ? 8 + random.nextInt(6) : 200 << random.nextInt(6);
@@ -36,12 +35,11 @@ class GrowthFitTest {
         var points = new ArrayList<Sample>();
         for (int i = 0; i < count; i++) {
             double n = exponential ? first + 2 * i : first * (1 << i);
-            double log =
-                    Math.log(largestMicros)
-                            + growth.logOfSteps(n)
-                            - growth.logOfSteps(largest)
-                            + drift * Math.log(n / largest)
-                            + noise * noises.nextGaussian();
+            double log = Math.log(largestMicros)
+                    + growth.logOfSteps(n)
+                    - growth.logOfSteps(largest)
+                    + drift * Math.log(n / largest)
+                    + noise * noises.nextGaussian();
             double overhead = 3 + 10 * noises.nextDouble();
             points.add(new Sample((long) n, Math.round(Math.exp(log) + overhead)));
         }
@@ -54,25 +52,19 @@ class GrowthFitTest {
         WRONG
     }
 
-    private static Map<Outcome, Integer> outcomes(
-            Growth growth, Growth expected, double noise, double drift) {
+    private static Map<Outcome, Integer> outcomes(Growth growth, Growth expected, double noise, double drift) {
         Map<Outcome, Integer> outcomes = new EnumMap<>(Outcome.class);
-        var random =
-                new Random(31L * growth.notation().hashCode() + expected.notation().hashCode());
+        var random = new Random(
+                31L * growth.notation().hashCode() + expected.notation().hashCode());
         for (int i = 0; i < CURVES; i++) {
             Curve curve = curve(growth, random, random, noise, drift);
-            Optional<Growth> measured =
-                    GrowthFit.of(
-                                    expected,
-                                    curve.points(),
-                                    growth == expected
-                                            ? GrowthFit.Evidence.REPEATED
-                                            : GrowthFit.Evidence.TOO_SLOW)
-                            .measured();
+            Optional<Growth> measured = GrowthFit.of(
+                            expected,
+                            curve.points(),
+                            growth == expected ? GrowthFit.Evidence.REPEATED : GrowthFit.Evidence.TOO_SLOW)
+                    .measured();
             Outcome outcome =
-                    measured.isEmpty()
-                            ? Outcome.NOT_CLEAR
-                            : measured.get() == growth ? Outcome.RIGHT : Outcome.WRONG;
+                    measured.isEmpty() ? Outcome.NOT_CLEAR : measured.get() == growth ? Outcome.RIGHT : Outcome.WRONG;
             outcomes.merge(outcome, 1, Integer::sum);
         }
         return outcomes;
@@ -110,11 +102,7 @@ class GrowthFitTest {
     }
 
     private static int accused(
-            Growth growth,
-            Growth expected,
-            double noise,
-            double drift,
-            GrowthFit.Evidence evidence) {
+            Growth growth, Growth expected, double noise, double drift, GrowthFit.Evidence evidence) {
         var random = new Random(17L * growth.notation().hashCode() + Math.round(100 * noise));
         int accused = 0;
         for (int i = 0; i < CURVES; i++) {
@@ -140,36 +128,17 @@ class GrowthFitTest {
 
     @Test
     void aFactorOfLogNIsNeverHeldAgainstAnybody() {
-        assertThat(
-                        accused(
-                                Growth.LINEARITHMIC,
-                                Growth.LINEAR,
-                                0.15,
-                                0.2,
-                                GrowthFit.Evidence.REPEATED))
+        assertThat(accused(Growth.LINEARITHMIC, Growth.LINEAR, 0.15, 0.2, GrowthFit.Evidence.REPEATED))
                 .isZero();
-        assertThat(
-                        accused(
-                                Growth.QUADRATIC_LOG,
-                                Growth.QUADRATIC,
-                                0.15,
-                                0.2,
-                                GrowthFit.Evidence.REPEATED))
+        assertThat(accused(Growth.QUADRATIC_LOG, Growth.QUADRATIC, 0.15, 0.2, GrowthFit.Evidence.REPEATED))
                 .isZero();
-        assertThat(
-                        accused(
-                                Growth.LOGARITHMIC,
-                                Growth.CONSTANT,
-                                0.15,
-                                0.2,
-                                GrowthFit.Evidence.REPEATED))
+        assertThat(accused(Growth.LOGARITHMIC, Growth.CONSTANT, 0.15, 0.2, GrowthFit.Evidence.REPEATED))
                 .isZero();
     }
 
     @Test
     void slowerClassesAreNamedOrLeftOpenAndFasterOnesAreNoReproach() {
-        Set<Growth> plain =
-                EnumSet.of(Growth.LINEAR, Growth.QUADRATIC, Growth.CUBIC, Growth.EXPONENTIAL);
+        Set<Growth> plain = EnumSet.of(Growth.LINEAR, Growth.QUADRATIC, Growth.CUBIC, Growth.EXPONENTIAL);
         for (Growth expected : Growth.values()) {
             for (Growth growth : plain) {
                 if (isSlowerByMoreThanLogN(growth, expected)) {
@@ -196,11 +165,7 @@ class GrowthFitTest {
 
     @Test
     void tooFewOrTooShortTimesAreNotClear() {
-        List<Sample> few =
-                List.of(
-                        new Sample(1_000, 5_000),
-                        new Sample(2_000, 20_000),
-                        new Sample(4_000, 80_000));
+        List<Sample> few = List.of(new Sample(1_000, 5_000), new Sample(2_000, 20_000), new Sample(4_000, 80_000));
         List<Sample> brief = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
             brief.add(new Sample(1_000L << i, 1L << i));
@@ -208,14 +173,15 @@ class GrowthFitTest {
 
         assertThat(GrowthFit.of(Growth.LINEAR, few, GrowthFit.Evidence.REPEATED).measured())
                 .isEmpty();
-        assertThat(GrowthFit.of(Growth.LINEAR, brief, GrowthFit.Evidence.REPEATED).measured())
+        assertThat(GrowthFit.of(Growth.LINEAR, brief, GrowthFit.Evidence.REPEATED)
+                        .measured())
                 .isEmpty();
-        assertThat(GrowthFit.of(Growth.LINEAR, List.of(), GrowthFit.Evidence.ONCE).measured())
+        assertThat(GrowthFit.of(Growth.LINEAR, List.of(), GrowthFit.Evidence.ONCE)
+                        .measured())
                 .isEmpty();
     }
 
-    private static void report(
-            String kind, Growth growth, Growth expected, Map<Outcome, Integer> outcomes) {
+    private static void report(String kind, Growth growth, Growth expected, Map<Outcome, Integer> outcomes) {
         System.out.printf(
                 Locale.ROOT,
                 "curves %-8s %-9s asked %-9s right %5.1f %%, not clear %5.1f %%, wrong %5.2f %%%n",

@@ -90,6 +90,7 @@ class HeapFitTest {
 
     @Test
     void betweenTwoClassesNothingIsNamed() {
-        assertThat(named(Growth.LINEAR, n -> (long) (60 * Math.pow((double) n, 1.5)))).isEmpty();
+        assertThat(named(Growth.LINEAR, n -> (long) (60 * Math.pow((double) n, 1.5))))
+                .isEmpty();
     }
 }

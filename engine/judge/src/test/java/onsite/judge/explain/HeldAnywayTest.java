@@ -14,13 +14,12 @@ class HeldAnywayTest {
     private static List<TestCase> family(int[] sizes, IntUnaryOperator in, IntUnaryOperator out) {
         var family = new ArrayList<TestCase>();
         for (int n : sizes) {
-            family.add(
-                    new TestCase(
-                            TestCase.Kind.SCALE,
-                            "family n=" + n,
-                            n,
-                            "1".repeat(in.applyAsInt(n)),
-                            "2".repeat(out.applyAsInt(n))));
+            family.add(new TestCase(
+                    TestCase.Kind.SCALE,
+                    "family n=" + n,
+                    n,
+                    "1".repeat(in.applyAsInt(n)),
+                    "2".repeat(out.applyAsInt(n))));
         }
         return family;
     }
@@ -35,29 +34,20 @@ class HeldAnywayTest {
 
     @Test
     void aNumberIsNothingToHold() {
-        assertThat(HeldAnyway.growth(List.of(family(DOUBLING, n -> 3, n -> 1))))
-                .isEqualTo(Growth.CONSTANT);
+        assertThat(HeldAnyway.growth(List.of(family(DOUBLING, n -> 3, n -> 1)))).isEqualTo(Growth.CONSTANT);
     }
 
     @Test
     void anAnswerIsHeldToo() {
         assertThat(HeldAnyway.growth(List.of(family(DOUBLING, n -> 3, n -> 2 * n))))
                 .isEqualTo(Growth.LINEAR);
-        assertThat(
-                        HeldAnyway.growth(
-                                List.of(
-                                        family(
-                                                new int[] {8, 10, 12, 14},
-                                                n -> n,
-                                                n -> n * (1 << n)))))
+        assertThat(HeldAnyway.growth(List.of(family(new int[] {8, 10, 12, 14}, n -> n, n -> n * (1 << n)))))
                 .isEqualTo(Growth.EXPONENTIAL);
     }
 
     @Test
     void aShortAnswerThatVariesIsNotQuadratic() {
-        assertThat(
-                        HeldAnyway.answer(
-                                List.of(family(DOUBLING, n -> 5 * n, n -> n > 100 ? n / 2 : 9))))
+        assertThat(HeldAnyway.answer(List.of(family(DOUBLING, n -> 5 * n, n -> n > 100 ? n / 2 : 9))))
                 .isEqualTo(Growth.LINEAR);
     }
 
@@ -69,11 +59,7 @@ class HeldAnywayTest {
 
     @Test
     void theLargestFamilyCountsAndNoneIsNothing() {
-        assertThat(
-                        HeldAnyway.growth(
-                                List.of(
-                                        family(DOUBLING, n -> 3, n -> 1),
-                                        family(DOUBLING, n -> n, n -> 1))))
+        assertThat(HeldAnyway.growth(List.of(family(DOUBLING, n -> 3, n -> 1), family(DOUBLING, n -> n, n -> 1))))
                 .isEqualTo(Growth.LINEAR);
         assertThat(HeldAnyway.growth(List.of())).isEqualTo(Growth.CONSTANT);
     }

@@ -14,15 +14,13 @@ import onsite.exercise.Submission;
 import org.junit.jupiter.api.Test;
 
 class LogFactorTest {
-    private static final String SORTS =
-            """
+    private static final String SORTS = """
             class Solution:
                 def contains_duplicate(self, invoices):
                     invoices.sort()
                     return any(a == b for a, b in zip(invoices, invoices[1:]))
             """;
-    private static final String HASHES =
-            """
+    private static final String HASHES = """
             class Solution {
                 boolean containsDuplicate(int[] invoices) {
                     Set<Integer> seen = new HashSet<>(); // no sort needed
@@ -33,8 +31,7 @@ class LogFactorTest {
                 }
             }
             """;
-    private static final String SORTS_FEW =
-            """
+    private static final String SORTS_FEW = """
             func fewestCoins(coins []int, amount int) int {
                 sort.Ints(coins)
                 best := make([]int, amount+1)
@@ -42,22 +39,15 @@ class LogFactorTest {
             }
             """;
 
-    private static MeasuredComplexity settled(
-            Language language, String source, Growth stated, boolean grows) {
+    private static MeasuredComplexity settled(Language language, String source, Growth stated, boolean grows) {
         Growth twin = stated == Growth.LINEAR ? Growth.LINEARITHMIC : Growth.LINEAR;
-        var measured =
-                new MeasuredComplexity(Growth.LINEAR, Optional.of(Growth.LINEAR), 1, List.of())
-                        .withStatement(
-                                Optional.of(
-                                        new Statement(stated, Outcome.CONFIRMED, List.of(twin))));
+        var measured = new MeasuredComplexity(Growth.LINEAR, Optional.of(Growth.LINEAR), 1, List.of())
+                .withStatement(Optional.of(new Statement(stated, Outcome.CONFIRMED, List.of(twin))));
         return LogFactor.settled(
-                measured,
-                Submission.of(new Slug("any"), language, source),
-                place -> place == 0 && grows);
+                measured, Submission.of(new Slug("any"), language, source), place -> place == 0 && grows);
     }
 
-    private static Statement statement(
-            Language language, String source, Growth stated, boolean grows) {
+    private static Statement statement(Language language, String source, Growth stated, boolean grows) {
         return settled(language, source, stated, grows).statement().orElseThrow();
     }
 
@@ -85,8 +75,7 @@ class LogFactorTest {
 
     @Test
     void whoSortsEachWordIsNotAccused() {
-        String sortsWords =
-                """
+        String sortsWords = """
                 class Solution {
                     List<List<String>> groupAnagrams(String[] words) {
                         Map<String, List<String>> groups = new HashMap<>();

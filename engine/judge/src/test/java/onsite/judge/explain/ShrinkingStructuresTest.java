@@ -24,36 +24,28 @@ import org.junit.jupiter.api.Test;
 class ShrinkingStructuresTest {
     @Test
     void aHundredElementsStayWhereAHundredAreNeeded() {
-        String values =
-                IntStream.range(0, 300)
-                        .mapToObj(Integer::toString)
-                        .collect(Collectors.joining(","));
-        var found =
-                shrunk(
-                        function("hasCycle(head: ListNode) -> boolean"),
-                        "[{\"values\":[" + values + "],\"cycle\":299}]",
-                        input -> true,
-                        input -> input.get(0).isObject(),
-                        input ->
-                                input.get(0).isObject()
-                                        && input.get(0).get("values").size() <= 100);
+        String values = IntStream.range(0, 300).mapToObj(Integer::toString).collect(Collectors.joining(","));
+        var found = shrunk(
+                function("hasCycle(head: ListNode) -> boolean"),
+                "[{\"values\":[" + values + "],\"cycle\":299}]",
+                input -> true,
+                input -> input.get(0).isObject(),
+                input -> input.get(0).isObject() && input.get(0).get("values").size() <= 100);
 
         assertThat(found.size()).isEqualTo(101);
     }
 
     @Test
     void cyclesKeepPointingIntoTheList() {
-        var found =
-                shrunk(
-                        function("hasCycle(head: ListNode) -> boolean"),
-                        "[{\"values\":[5,9,2,7,7,3],\"cycle\":2}]",
-                        input -> true,
-                        input -> input.get(0).isObject(),
-                        input ->
-                                input.get(0).isObject()
-                                        && input.get(0).get("values").size()
-                                                        - input.get(0).get("cycle").intValue()
-                                                == 1);
+        var found = shrunk(
+                function("hasCycle(head: ListNode) -> boolean"),
+                "[{\"values\":[5,9,2,7,7,3],\"cycle\":2}]",
+                input -> true,
+                input -> input.get(0).isObject(),
+                input -> input.get(0).isObject()
+                        && input.get(0).get("values").size()
+                                        - input.get(0).get("cycle").intValue()
+                                == 1);
 
         assertThat(found.input()).isEqualTo("[{\"values\":[0,0],\"cycle\":0}]");
     }
@@ -65,13 +57,12 @@ class ShrinkingStructuresTest {
             levels.add(i > 3 && i % 11 == 0 ? "null" : String.valueOf(i * 3));
         }
         String tree = repaired(levels);
-        var found =
-                shrunk(
-                        function("minDepth(root: TreeNode) -> int"),
-                        "[" + tree + "]",
-                        input -> true,
-                        input -> depth(input.get(0), true),
-                        input -> depth(input.get(0), false));
+        var found = shrunk(
+                function("minDepth(root: TreeNode) -> int"),
+                "[" + tree + "]",
+                input -> true,
+                input -> depth(input.get(0), true),
+                input -> depth(input.get(0), false));
 
         assertThat(found.input()).isIn("[[0,0]]", "[[0,null,0]]");
     }
@@ -124,13 +115,12 @@ class ShrinkingStructuresTest {
         for (int i = 0; i < n; i++) {
             rows.add("[" + (i + 1) % n + "," + (i + n - 1) % n + "," + (i + 7) % n + "]");
         }
-        var found =
-                shrunk(
-                        function("nodes(node: GraphNode) -> int"),
-                        "[[" + String.join(",", rows) + "]]",
-                        input -> true,
-                        input -> input.get(0).size(),
-                        input -> Math.min(3, input.get(0).size()));
+        var found = shrunk(
+                function("nodes(node: GraphNode) -> int"),
+                "[[" + String.join(",", rows) + "]]",
+                input -> true,
+                input -> input.get(0).size(),
+                input -> Math.min(3, input.get(0).size()));
 
         assertThat(found.size()).isEqualTo(4);
     }
@@ -145,13 +135,12 @@ class ShrinkingStructuresTest {
         }
         edges.add("[7,4]");
         edges.add("[4,7]");
-        var found =
-                shrunk(
-                        function("order(courses: int, edges: int[][]) -> boolean"),
-                        "[12,[" + String.join(",", edges) + "]]",
-                        ShrinkingStructuresTest::edgesFit,
-                        input -> acyclic(input),
-                        input -> true);
+        var found = shrunk(
+                function("order(courses: int, edges: int[][]) -> boolean"),
+                "[12,[" + String.join(",", edges) + "]]",
+                ShrinkingStructuresTest::edgesFit,
+                input -> acyclic(input),
+                input -> true);
 
         assertThat(found.input()).isIn("[2,[[0,1],[1,0]]]", "[2,[[1,0],[0,1]]]");
     }
@@ -161,20 +150,16 @@ class ShrinkingStructuresTest {
         return n >= 1
                 && input.get(1)
                         .valueStream()
-                        .allMatch(edge ->
-                                edge.size() == 2
-                                        && edge.valueStream()
-                                                .allMatch(
-                                                        v -> v.intValue() >= 0 && v.intValue() < n)
-                                        && edge.get(0).intValue() != edge.get(1).intValue());
+                        .allMatch(edge -> edge.size() == 2
+                                && edge.valueStream().allMatch(v -> v.intValue() >= 0 && v.intValue() < n)
+                                && edge.get(0).intValue() != edge.get(1).intValue());
     }
 
     private static boolean acyclic(JsonNode input) {
         Map<Integer, List<Integer>> after = new HashMap<>();
         input.get(1)
-                .forEach(edge ->
-                        after.computeIfAbsent(edge.get(0).intValue(), v -> new ArrayList<>())
-                                .add(edge.get(1).intValue()));
+                .forEach(edge -> after.computeIfAbsent(edge.get(0).intValue(), v -> new ArrayList<>())
+                        .add(edge.get(1).intValue()));
         for (int start : after.keySet()) {
             var seen = new HashSet<Integer>();
             var open = new ArrayDeque<>(after.get(start));
@@ -193,13 +178,12 @@ class ShrinkingStructuresTest {
 
     @Test
     void callsThatDoNotMatterGoAndKeysShrinkTogether() {
-        var cache =
-                new Signature.ClassOf(
-                        "LRUCache",
-                        List.of(new Parameter("capacity", Type.Scalar.INT)),
-                        List.of(
-                                Signature.Method.parse("get(key: int) -> int"),
-                                Signature.Method.parse("put(key: int, value: int)")));
+        var cache = new Signature.ClassOf(
+                "LRUCache",
+                List.of(new Parameter("capacity", Type.Scalar.INT)),
+                List.of(
+                        Signature.Method.parse("get(key: int) -> int"),
+                        Signature.Method.parse("put(key: int, value: int)")));
         var calls = new ArrayList<String>(List.of("[3]"));
         var random = new Random(11);
         for (int i = 0; i < 60; i++) {
@@ -209,13 +193,12 @@ class ShrinkingStructuresTest {
                             ? "[\"get\"," + key + "]"
                             : "[\"put\"," + key + "," + random.nextInt(1_000) + "]");
         }
-        var found =
-                shrunk(
-                        cache,
-                        "[" + String.join(",", calls) + "]",
-                        input -> input.get(0).get(0).intValue() >= 1 && input.size() > 1,
-                        input -> cached(input, true),
-                        input -> cached(input, false));
+        var found = shrunk(
+                cache,
+                "[" + String.join(",", calls) + "]",
+                input -> input.get(0).get(0).intValue() >= 1 && input.size() > 1,
+                input -> cached(input, true),
+                input -> cached(input, false));
 
         assertThat(found.size()).isLessThanOrEqualTo(5);
         assertThat(found.input()).startsWith("[[2],[\"put\",").contains("[\"get\",");

@@ -30,22 +30,13 @@ class ShrinkingTest {
 
     @Test
     void arraysLoseWhatDoesNotMatterAndNumbersBecomeSmall() {
-        var found =
-                shrunk(
-                        function("largest(nums: int[]) -> int"),
-                        "["
-                                + randomInts(500, 1_000, 1)
-                                        .replaceAll("(\\d+)", "-9$1")
-                                        .replace("--", "-")
-                                + "]",
-                        input -> input.get(0).size() >= 1,
-                        input -> ints(input.get(0)).stream().max(Integer::compare).orElseThrow(),
-                        input ->
-                                Math.max(
-                                        0,
-                                        ints(input.get(0)).stream()
-                                                .max(Integer::compare)
-                                                .orElseThrow()));
+        var found = shrunk(
+                function("largest(nums: int[]) -> int"),
+                "[" + randomInts(500, 1_000, 1).replaceAll("(\\d+)", "-9$1").replace("--", "-") + "]",
+                input -> input.get(0).size() >= 1,
+                input -> ints(input.get(0)).stream().max(Integer::compare).orElseThrow(),
+                input -> Math.max(
+                        0, ints(input.get(0)).stream().max(Integer::compare).orElseThrow()));
 
         assertThat(found.input()).isEqualTo("[[-1]]");
         assertThat(found.size()).isEqualTo(1);
@@ -53,13 +44,12 @@ class ShrinkingTest {
 
     @Test
     void numbersThatDependOnEachOtherShrinkTogether() {
-        var found =
-                shrunk(
-                        function("twoSum(nums: int[], target: int) -> int[]"),
-                        "[[15,483,-20,77,483,901,12,64],966]",
-                        ShrinkingTest::onePair,
-                        input -> pair(input, 1),
-                        input -> pair(input, 2));
+        var found = shrunk(
+                function("twoSum(nums: int[], target: int) -> int[]"),
+                "[[15,483,-20,77,483,901,12,64],966]",
+                ShrinkingTest::onePair,
+                input -> pair(input, 1),
+                input -> pair(input, 2));
 
         assertThat(found.size()).isLessThanOrEqualTo(3);
         assertThat(found.input()).isEqualTo("[[0,0],0]");
@@ -92,13 +82,12 @@ class ShrinkingTest {
 
     @Test
     void stringsLoseCharactersAndBecomeSimple() {
-        var found =
-                shrunk(
-                        function("longest(text: string) -> int"),
-                        "[\"xq-Ö8 k_xx3ux7zyv\"]",
-                        input -> true,
-                        input -> distinctRun(input.get(0).textValue(), true),
-                        input -> distinctRun(input.get(0).textValue(), false));
+        var found = shrunk(
+                function("longest(text: string) -> int"),
+                "[\"xq-Ö8 k_xx3ux7zyv\"]",
+                input -> true,
+                input -> distinctRun(input.get(0).textValue(), true),
+                input -> distinctRun(input.get(0).textValue(), false));
 
         assertThat(found.input()).isIn("[\"abba\"]", "[\"abbc\"]", "[\"baac\"]");
     }
@@ -122,17 +111,13 @@ class ShrinkingTest {
 
     @Test
     void tablesLoseRowsAndColumns() {
-        var rows =
-                IntStream.range(0, 9)
-                        .mapToObj(i -> randomInts(12, 50, i))
-                        .collect(Collectors.joining(","));
-        var found =
-                shrunk(
-                        function("negatives(grid: int[][]) -> int"),
-                        "[[" + rows + "]]",
-                        input -> rectangular(input.get(0)),
-                        input -> negatives(input.get(0)),
-                        input -> Math.min(1, negatives(input.get(0))));
+        var rows = IntStream.range(0, 9).mapToObj(i -> randomInts(12, 50, i)).collect(Collectors.joining(","));
+        var found = shrunk(
+                function("negatives(grid: int[][]) -> int"),
+                "[[" + rows + "]]",
+                input -> rectangular(input.get(0)),
+                input -> negatives(input.get(0)),
+                input -> Math.min(1, negatives(input.get(0))));
 
         assertThat(found.input()).isIn("[[[-1,-1]]]", "[[[-1],[-1]]]");
     }
@@ -140,7 +125,8 @@ class ShrinkingTest {
     private static boolean rectangular(JsonNode grid) {
         return !grid.isEmpty()
                 && grid.valueStream()
-                        .allMatch(row -> !row.isEmpty() && row.size() == grid.get(0).size());
+                        .allMatch(row ->
+                                !row.isEmpty() && row.size() == grid.get(0).size());
     }
 
     private static long negatives(JsonNode grid) {
@@ -152,15 +138,13 @@ class ShrinkingTest {
 
     @Test
     void parallelArraysStayOfOneLength() {
-        var found =
-                shrunk(
-                        function("most(gain: list<int>, names: string[], open: boolean) -> string"),
-                        "[[4,8,15,16,23,42],[\"ann\",\"bob\",\"cy\",\"dee\",\"eve\",\"flo\"],true]",
-                        input ->
-                                input.get(0).size() == input.get(1).size()
-                                        && !input.get(0).isEmpty(),
-                        input -> input.get(1).get(input.get(0).size() - 1).textValue(),
-                        input -> input.get(1).get(0).textValue());
+        var found = shrunk(
+                function("most(gain: list<int>, names: string[], open: boolean) -> string"),
+                "[[4,8,15,16,23,42],[\"ann\",\"bob\",\"cy\",\"dee\",\"eve\",\"flo\"],true]",
+                input -> input.get(0).size() == input.get(1).size()
+                        && !input.get(0).isEmpty(),
+                input -> input.get(1).get(input.get(0).size() - 1).textValue(),
+                input -> input.get(1).get(0).textValue());
 
         assertThat(parsed(found.input()).get(0)).hasSize(2);
         assertThat(found.input()).isEqualTo("[[0,0],[\"\",\"a\"],false]");
@@ -168,44 +152,38 @@ class ShrinkingTest {
 
     @Test
     void longsAndDoublesStayOfTheirType() {
-        var longs =
-                shrunk(
-                        function("half(value: long) -> long"),
-                        "[9007199254740993]",
-                        input -> true,
-                        input -> input.get(0).longValue() / 2,
-                        input -> (long) (int) input.get(0).longValue() / 2);
-        var doubles =
-                shrunk(
-                        function("rounded(values: double[]) -> int"),
-                        "[[3.25,-7.5,18.0,2.5]]",
-                        input -> true,
-                        input ->
-                                input.get(0)
-                                        .valueStream()
-                                        .mapToLong(v -> Math.round(v.doubleValue()))
-                                        .sum(),
-                        input ->
-                                input.get(0)
-                                        .valueStream()
-                                        .mapToLong(v -> (long) v.doubleValue())
-                                        .sum());
+        var longs = shrunk(
+                function("half(value: long) -> long"),
+                "[9007199254740993]",
+                input -> true,
+                input -> input.get(0).longValue() / 2,
+                input -> (long) (int) input.get(0).longValue() / 2);
+        var doubles = shrunk(
+                function("rounded(values: double[]) -> int"),
+                "[[3.25,-7.5,18.0,2.5]]",
+                input -> true,
+                input -> input.get(0)
+                        .valueStream()
+                        .mapToLong(v -> Math.round(v.doubleValue()))
+                        .sum(),
+                input -> input.get(0)
+                        .valueStream()
+                        .mapToLong(v -> (long) v.doubleValue())
+                        .sum());
 
-        assertThat(Long.parseLong(longs.input().replaceAll("[\\[\\]]", "")))
-                .isBetween(1L << 31, 10_000_000_000L);
+        assertThat(Long.parseLong(longs.input().replaceAll("[\\[\\]]", ""))).isBetween(1L << 31, 10_000_000_000L);
         assertThat(doubles.size()).isEqualTo(1);
     }
 
     @Test
     void theLeastNumberIsFoundAndNotARoundOne() {
         for (int least : new int[] {44, 46_341, 1_000_001}) {
-            var found =
-                    shrunk(
-                            function("ways(n: int) -> int"),
-                            "[1234567890]",
-                            input -> input.get(0).intValue() >= 0,
-                            input -> true,
-                            input -> input.get(0).intValue() < least);
+            var found = shrunk(
+                    function("ways(n: int) -> int"),
+                    "[1234567890]",
+                    input -> input.get(0).intValue() >= 0,
+                    input -> true,
+                    input -> input.get(0).intValue() < least);
 
             assertThat(found.input()).isEqualTo("[" + least + "]");
         }
@@ -225,13 +203,10 @@ class ShrinkingTest {
 
     @Test
     void stopsWhenTimeIsUp() throws Exception {
-        Trial trial =
-                inputs ->
-                        inputs.stream()
-                                .map(input -> Optional.of(new Trial.Failing("1", "2")))
-                                .toList();
-        List<Shrinking.Found> found =
-                new Shrinking(function("f(n: int) -> int"), trial, () -> true).from("[12]");
+        Trial trial = inputs -> inputs.stream()
+                .map(input -> Optional.of(new Trial.Failing("1", "2")))
+                .toList();
+        List<Shrinking.Found> found = new Shrinking(function("f(n: int) -> int"), trial, () -> true).from("[12]");
 
         assertThat(found).hasSize(1);
     }

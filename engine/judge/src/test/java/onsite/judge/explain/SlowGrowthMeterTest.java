@@ -13,19 +13,20 @@ class SlowGrowthMeterTest {
 
     @Test
     void theTestThatTookLongCorrectsWhatColdCodeSeemedToShow() {
-        var cold =
-                new MeasuredComplexity(
-                        Growth.LINEAR,
-                        Optional.of(Growth.LINEAR),
-                        1.55,
-                        List.of(
-                                new Point(1_562, 2_900),
-                                new Point(3_124, 6_500),
-                                new Point(6_248, 19_000),
-                                new Point(12_496, 67_000),
-                                new Point(24_992, 200_000)));
+        var cold = new MeasuredComplexity(
+                Growth.LINEAR,
+                Optional.of(Growth.LINEAR),
+                1.55,
+                List.of(
+                        new Point(1_562, 2_900),
+                        new Point(3_124, 6_500),
+                        new Point(6_248, 19_000),
+                        new Point(12_496, 67_000),
+                        new Point(24_992, 200_000)));
 
-        assertThat(SlowGrowthMeter.with(cold, 100_000, 3_000_000).isAsExpected()).isFalse();
-        assertThat(SlowGrowthMeter.with(cold, 100_000, 1_000_000).isAsExpected()).isTrue();
+        assertThat(SlowGrowthMeter.with(cold, 100_000, 3_000_000).isAsExpected())
+                .isFalse();
+        assertThat(SlowGrowthMeter.with(cold, 100_000, 1_000_000).isAsExpected())
+                .isTrue();
     }
 }

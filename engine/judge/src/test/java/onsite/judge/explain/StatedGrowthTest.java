@@ -30,12 +30,11 @@ class StatedGrowthTest {
         var samples = new ArrayList<Sample>();
         for (int i = 0; i < 5; i++) {
             double n = exponential ? 12 + 2 * i : smallest * (1 << i);
-            double log =
-                    Math.log(200_000)
-                            + growth.logOfSteps(n)
-                            - growth.logOfSteps(largest)
-                            + drift * Math.log(n / largest)
-                            + noise * random.nextGaussian();
+            double log = Math.log(200_000)
+                    + growth.logOfSteps(n)
+                    - growth.logOfSteps(largest)
+                    + drift * Math.log(n / largest)
+                    + noise * random.nextGaussian();
             samples.add(new Sample((long) n, Math.round(Math.exp(log)) + 3));
         }
         return samples;
@@ -76,21 +75,15 @@ class StatedGrowthTest {
         "n, 1, 1",
     })
     void whatIsCertainlyFalseIsRefuted(String stated, String truth, String instead) {
-        Statement found = check(Growth.of(stated).orElseThrow(), Growth.of(truth).orElseThrow());
+        Statement found =
+                check(Growth.of(stated).orElseThrow(), Growth.of(truth).orElseThrow());
 
         assertThat(found.outcome()).isEqualTo(Outcome.REFUTED);
         assertThat(found.others()).contains(Growth.of(instead).orElseThrow());
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "n, n log n",
-        "n log n, n",
-        "n^2, n^2 log n",
-        "n^2 log n, n^2",
-        "1, log n",
-        "log n, 1"
-    })
+    @CsvSource({"n, n log n", "n log n, n", "n^2, n^2 log n", "n^2 log n, n^2", "1, log n", "log n, 1"})
     void neighborsThatTheseSizesDoNotTellApartAreNamedToEachOther(String stated, String other) {
         for (String truth : List.of(stated, other)) {
             Statement found =
@@ -133,7 +126,8 @@ class StatedGrowthTest {
     @Test
     void oneColdRunNeverRefutesByItsTimes() {
         for (Growth stated : List.of(Growth.LINEAR, Growth.LINEARITHMIC)) {
-            assertThat(check(stated, List.of(exact(Growth.QUADRATIC)), Evidence.ONCE).outcome())
+            assertThat(check(stated, List.of(exact(Growth.QUADRATIC)), Evidence.ONCE)
+                            .outcome())
                     .isEqualTo(Outcome.NOT_CLEAR);
         }
     }
@@ -148,8 +142,7 @@ class StatedGrowthTest {
         assertThat(check(Growth.EXPONENTIAL, List.of(quick), Evidence.ONCE).outcome())
                 .isEqualTo(Outcome.REFUTED);
         for (Growth stated : List.of(Growth.LINEAR, Growth.LINEARITHMIC)) {
-            assertThat(check(stated, List.of(quick), Evidence.ONCE).outcome())
-                    .isEqualTo(Outcome.NOT_CLEAR);
+            assertThat(check(stated, List.of(quick), Evidence.ONCE).outcome()).isEqualTo(Outcome.NOT_CLEAR);
         }
         // another family may be what makes it slow
         assertThat(check(Growth.QUADRATIC, List.of(quick, small), Evidence.ONCE).outcome())
@@ -160,12 +153,9 @@ class StatedGrowthTest {
     void theSlowestFamilyCounts() {
         List<List<Sample>> both = List.of(exact(Growth.QUADRATIC), exact(Growth.LINEAR));
 
-        assertThat(check(Growth.QUADRATIC, both, Evidence.REPEATED).outcome())
-                .isEqualTo(Outcome.CONFIRMED);
-        assertThat(check(Growth.LINEAR, both, Evidence.REPEATED).outcome())
-                .isEqualTo(Outcome.REFUTED);
-        assertThat(check(Growth.CUBIC, both, Evidence.REPEATED).outcome())
-                .isEqualTo(Outcome.REFUTED);
+        assertThat(check(Growth.QUADRATIC, both, Evidence.REPEATED).outcome()).isEqualTo(Outcome.CONFIRMED);
+        assertThat(check(Growth.LINEAR, both, Evidence.REPEATED).outcome()).isEqualTo(Outcome.REFUTED);
+        assertThat(check(Growth.CUBIC, both, Evidence.REPEATED).outcome()).isEqualTo(Outcome.REFUTED);
     }
 
     @Tag("long")
@@ -192,8 +182,7 @@ class StatedGrowthTest {
         return refuted;
     }
 
-    private static boolean refuted(
-            Growth stated, Growth truth, Random random, double noise, double drift) {
+    private static boolean refuted(Growth stated, Growth truth, Random random, double noise, double drift) {
         for (int process = 0; process < 2; process++) {
             List<Sample> curve = curve(truth, random, noise, drift);
             Statement found = check(stated, List.of(curve), Evidence.REPEATED);
@@ -209,29 +198,21 @@ class StatedGrowthTest {
     void onAQuietMachineMostStatementsAreDecided() {
         for (Growth stated : Growth.values()) {
             for (Growth truth : Growth.values()) {
-                var random =
-                        new Random(
-                                31L * stated.notation().hashCode() + truth.notation().hashCode());
+                var random = new Random(
+                        31L * stated.notation().hashCode() + truth.notation().hashCode());
                 Map<Outcome, Integer> outcomes = new EnumMap<>(Outcome.class);
                 for (int i = 0; i < CURVES; i++) {
                     List<Sample> curve = curve(truth, random, 0.08, 0.05);
                     outcomes.merge(
-                            check(stated, List.of(curve), Evidence.REPEATED).outcome(),
-                            1,
-                            Integer::sum);
+                            check(stated, List.of(curve), Evidence.REPEATED).outcome(), 1, Integer::sum);
                 }
                 System.out.printf(
-                        Locale.ROOT,
-                        "stated %-9s truth %-9s %s%n",
-                        stated.notation(),
-                        truth.notation(),
-                        outcomes);
+                        Locale.ROOT, "stated %-9s truth %-9s %s%n", stated.notation(), truth.notation(), outcomes);
                 if (stated == truth) {
                     assertThat(outcomes.getOrDefault(Outcome.CONFIRMED, 0))
                             .as("%s is true", stated)
                             .isGreaterThan(CURVES * 9 / 10);
-                } else if (truth.logOfSteps(16_000) - stated.logOfSteps(16_000) > 8
-                        && truth != Growth.EXPONENTIAL) {
+                } else if (truth.logOfSteps(16_000) - stated.logOfSteps(16_000) > 8 && truth != Growth.EXPONENTIAL) {
                     assertThat(outcomes.getOrDefault(Outcome.REFUTED, 0))
                             .as("%s stated of %s", stated, truth)
                             .isGreaterThan(CURVES * 8 / 10);

@@ -22,28 +22,20 @@ class CpuLimitsTest {
     private static final Problem TWO_SUM =
             Catalog.read(Path.of("../../content")).problem(new Slug("two-sum")).orElseThrow();
 
-    @TempDir Path cache;
+    @TempDir
+    Path cache;
 
     @ParameterizedTest
-    @CsvSource({
-        "0,1000",
-        "100000,1000",
-        "250000,1000",
-        "400000,1600",
-        "2500000,10000",
-        "9000000,10000"
-    })
+    @CsvSource({"0,1000", "100000,1000", "250000,1000", "400000,1600", "2500000,10000", "9000000,10000"})
     void limitIsAMultipleOfTheSlowestBetweenFloorAndCeiling(long slowestMicros, long limitMillis) {
-        assertThat(CpuLimits.within(Limits.DEFAULT, slowestMicros))
-                .isEqualTo(Duration.ofMillis(limitMillis));
+        assertThat(CpuLimits.within(Limits.DEFAULT, slowestMicros)).isEqualTo(Duration.ofMillis(limitMillis));
     }
 
     @Test
     void whatABusyMachineMeasuredLetsNothingPass() throws Exception {
         assertThat(measuring(1_500_000, 500_000, 900_000).of(TWO_SUM, Language.PYTHON))
                 .isEqualTo(Duration.ofSeconds(2));
-        assertThat(measuring(1_500_000, 50_000).of(TWO_SUM, Language.JAVA))
-                .isEqualTo(Duration.ofSeconds(1));
+        assertThat(measuring(1_500_000, 50_000).of(TWO_SUM, Language.JAVA)).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
@@ -68,7 +60,6 @@ class CpuLimitsTest {
 
     private CpuLimits measuring(long... micros) throws IOException {
         Iterator<Long> next = Arrays.stream(micros).boxed().iterator();
-        return new CpuLimits(
-                cache, _ -> "harness", (problem, language) -> OptionalLong.of(next.next()));
+        return new CpuLimits(cache, _ -> "harness", (problem, language) -> OptionalLong.of(next.next()));
     }
 }

@@ -35,15 +35,14 @@ class TinyInputsTest {
 
     @Test
     void choicesThatDependOnEachOtherAreAllMadeOnce() {
-        List<String> all =
-                Choices.explore(
-                        choices -> {
-                            int first = choices.below(3);
-                            return first + "" + choices.below(first + 1);
-                        },
-                        100,
-                        20,
-                        1);
+        List<String> all = Choices.explore(
+                choices -> {
+                    int first = choices.below(3);
+                    return first + "" + choices.below(first + 1);
+                },
+                100,
+                20,
+                1);
 
         assertThat(all).containsExactly("00", "10", "11", "20", "21", "22");
     }
@@ -64,18 +63,11 @@ class TinyInputsTest {
 
         assertThat(texts)
                 .contains(
-                        "[[1,0,2]]",
-                        "[[0,null,1,null,2]]",
-                        "[[0,null,2,1]]",
-                        "[[2,0,null,null,1]]",
-                        "[[2,1,null,0]]");
+                        "[[1,0,2]]", "[[0,null,1,null,2]]", "[[0,null,2,1]]", "[[2,0,null,null,1]]", "[[2,1,null,0]]");
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     n: int | [40] [-7] | [-3]
                     nums: int[] | [[-90,5,3,1,80]] | [[80,-90,80]]
                     s: string, t: string | ["abab","ba"] ["a","abb"] | ["bb","aab"]
@@ -104,12 +96,11 @@ class TinyInputsTest {
 
     @Test
     void everyShortSequenceOfCallsEndsWithAQuery() throws IOException {
-        var stack =
-                new Signature.ClassOf(
-                        "Stack",
-                        List.of(),
-                        List.of(Method.parse("push(value: int)"), Method.parse("pop() -> int")),
-                        Optional.empty());
+        var stack = new Signature.ClassOf(
+                "Stack",
+                List.of(),
+                List.of(Method.parse("push(value: int)"), Method.parse("pop() -> int")),
+                Optional.empty());
 
         List<TinyInput> inputs = of(stack, "[[],[\"push\",1],[\"push\",0],[\"pop\"]]");
 
@@ -122,8 +113,9 @@ class TinyInputsTest {
     @Test
     void aRareAnswerAndItsNearMissesAreKept() throws IOException {
         List<TinyInput> inputs = of("nums: int[]", NUMBERS);
-        List<String> answers =
-                texts(inputs).stream().map(text -> "" + text.equals("[[2,0,1,1]]")).toList();
+        List<String> answers = texts(inputs).stream()
+                .map(text -> "" + text.equals("[[2,0,1,1]]"))
+                .toList();
 
         List<Integer> kept = Selection.of(inputs, answers, 100);
 

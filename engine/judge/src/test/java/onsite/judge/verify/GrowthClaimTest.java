@@ -15,8 +15,7 @@ class GrowthClaimTest {
     private static final Optional<Growth> QUADRATIC = Optional.of(Growth.QUADRATIC);
     private static final Optional<Growth> UNCLEAR = Optional.empty();
 
-    private static List<String> doubted(
-            Optional<Growth> java, Optional<Growth> python, Optional<Growth> go) {
+    private static List<String> doubted(Optional<Growth> java, Optional<Growth> python, Optional<Growth> go) {
         Map<String, Optional<Growth>> shown = new LinkedHashMap<>();
         shown.put("java", java);
         shown.put("python", python);

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MutatorTest {
     /// Something of everything, each statement on a line of its own.
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             import java.util.ArrayList;
 
             class Solution {
@@ -88,20 +87,17 @@ class MutatorTest {
         void leavesCommentsAsTheyAre() throws IOException {
             assertThat(Mutator.mutants(SOURCE))
                     .extracting(mutant -> mutant.in(SOURCE))
-                    .allSatisfy(source ->
-                            assertThat(source)
-                                    .contains("// a < b, and 3 + 4")
-                                    .contains("/* if (a < b) { return 1; } */")
-                                    .contains("best /* < */ "));
+                    .allSatisfy(source -> assertThat(source)
+                            .contains("// a < b, and 3 + 4")
+                            .contains("/* if (a < b) { return 1; } */")
+                            .contains("best /* < */ "));
         }
 
         @Test
         void takesATextAsAWhole() throws IOException {
             assertThat(changes(SOURCE))
                     .filteredOn(change -> change.contains("\"a < b\""))
-                    .containsExactly(
-                            "System.out.println(\"a < b\" + word); → ;",
-                            "\"a < b\" + word → \"\" + word");
+                    .containsExactly("System.out.println(\"a < b\" + word); → ;", "\"a < b\" + word → \"\" + word");
         }
 
         @Test
@@ -115,8 +111,7 @@ class MutatorTest {
 
         @Test
         void joinsLinesThatChangeTogether() throws IOException {
-            String source =
-                    """
+            String source = """
                     class Solution {
                         boolean solve(int a, int b) {
                             if (a == 1
@@ -175,8 +170,7 @@ class MutatorTest {
             assertThat(changes("void", "if (a < b) { f(); }"))
                     .containsExactly("a < b → true", "a < b → false", "a < b → a <= b");
             assertThat(changes("void", "f((a == b) ? c : d);"))
-                    .containsExactly(
-                            "f((a == b) ? c : d); → ;", "(a == b) → true", "(a == b) → false");
+                    .containsExactly("f((a == b) ? c : d); → ;", "(a == b) → true", "(a == b) → false");
         }
 
         @Test
@@ -220,8 +214,7 @@ class MutatorTest {
                     "int[]         | return a; → return null;",
                 })
         void areReplacedByTheirType(String type, String expected) throws IOException {
-            assertThat(String.join(", ", changes(type, "return a;")))
-                    .isEqualTo("return a; → ;, " + expected);
+            assertThat(String.join(", ", changes(type, "return a;"))).isEqualTo("return a; → ;, " + expected);
         }
     }
 
@@ -231,8 +224,7 @@ class MutatorTest {
         void areRemoved() throws IOException {
             assertThat(changes("void", "for (;;) { f(); a = b; if (c) { f(); break; } continue; }"))
                     .filteredOn(change -> change.endsWith(" → ;"))
-                    .containsExactly(
-                            "f(); → ;", "a = b; → ;", "f(); → ;", "break; → ;", "continue; → ;");
+                    .containsExactly("f(); → ;", "a = b; → ;", "f(); → ;", "break; → ;", "continue; → ;");
         }
 
         @Test
@@ -290,16 +282,14 @@ class MutatorTest {
         @Test
         void theMiddleOfASearch() throws IOException {
             assertThat(changes("void", "int mid = (low + high) / 2;"))
-                    .containsExactly(
-                            "(low + high) / 2 → (low + high) * 2", "low + high → low - high");
+                    .containsExactly("(low + high) / 2 → (low + high) * 2", "low + high → low - high");
             assertThat(changes("void", "int mid = low + ((high - low) >>> 1);"))
                     .noneMatch(change -> change.contains("2"));
         }
 
         @Test
         void roomThatAnArrayHasToSpare() throws IOException {
-            assertThat(changes("void", "int[] a = new int[n + 1];"))
-                    .containsExactly("n + 1 → n - 1", "n + 1 → n + 0");
+            assertThat(changes("void", "int[] a = new int[n + 1];")).containsExactly("n + 1 → n - 1", "n + 1 → n + 0");
             assertThat(changes("void", "int[] a = new int[n - 1];")).isEmpty();
         }
     }
@@ -307,11 +297,7 @@ class MutatorTest {
     @Test
     void whatNestsTooDeeplyIsRefused() {
         String deep =
-                "class Solution { int solve() { return "
-                        + "(".repeat(100_000)
-                        + "1"
-                        + ")".repeat(100_000)
-                        + "; } }";
+                "class Solution { int solve() { return " + "(".repeat(100_000) + "1" + ")".repeat(100_000) + "; } }";
         assertThatThrownBy(() -> Mutator.mutants(deep)).isInstanceOf(IOException.class);
     }
 

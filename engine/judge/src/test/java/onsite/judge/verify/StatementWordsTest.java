@@ -18,8 +18,7 @@ class StatementWordsTest {
         assertThat(words("Use Binary\nSearch here.", "Find", "arrays", "binary-search"))
                 .containsExactly("binary search");
         assertThat(words("Keep them in a heap.", "Find", "heap")).containsExactly("heap");
-        assertThat(words("Two stacks will do.", "Find", "monotonic-stack"))
-                .containsExactly("stack");
+        assertThat(words("Two stacks will do.", "Find", "monotonic-stack")).containsExactly("stack");
     }
 
     @Test
@@ -29,7 +28,8 @@ class StatementWordsTest {
 
     @Test
     void wordOfTheNameIsNoSecret() {
-        assertThat(words("Build a queue.", "Queue by Two Stacks", "queue", "stack")).isEmpty();
+        assertThat(words("Build a queue.", "Queue by Two Stacks", "queue", "stack"))
+                .isEmpty();
     }
 
     @Test
@@ -48,6 +48,7 @@ class StatementWordsTest {
 
     @Test
     void blocksOfCodeAreNotRead() {
-        assertThat(words("Count.\n\n```example\nword = \"heap\"\n```\n", "Find", "heap")).isEmpty();
+        assertThat(words("Count.\n\n```example\nword = \"heap\"\n```\n", "Find", "heap"))
+                .isEmpty();
     }
 }

@@ -18,47 +18,33 @@ import onsite.linearizability.Result;
 /// Adya, "Weak Consistency" (1999). Every edge here holds in all orders that could explain the
 /// answers, so a cycle is a proof.
 final class Anomalies {
-    private static final Conclusion UNDECIDED =
-            Conclusion.unknown(
-                    "Onsite found no anomaly, but there are too many orders of the transactions to try them all.");
+    private static final Conclusion UNDECIDED = Conclusion.unknown(
+            "Onsite found no anomaly, but there are too many orders of the transactions to try them all.");
 
     private final List<Transaction> all;
     private final ConsistencyModel model;
     private final Map<Transaction.Step, Transaction> writers = new HashMap<>();
 
     Anomalies(List<Transaction> transactions, ConsistencyModel model) {
-        this.all =
-                transactions.stream().sorted(Comparator.comparingInt(Transaction::call)).toList();
+        this.all = transactions.stream()
+                .sorted(Comparator.comparingInt(Transaction::call))
+                .toList();
         this.model = model;
-        all.forEach(each ->
-                each.steps().stream()
-                        .filter(Transaction.Step::write)
-                        .forEach(step -> writers.put(step, each)));
+        all.forEach(
+                each -> each.steps().stream().filter(Transaction.Step::write).forEach(step -> writers.put(step, each)));
     }
 
     /// Empty if the transactions are valid.
     Optional<Conclusion> find(Budget budget) {
-        Optional<Conclusion> found =
-                all.stream()
-                        .flatMap(each ->
-                                IntStream.range(0, each.steps().size())
-                                        .mapToObj(i -> badRead(each, i)))
-                        .flatMap(Optional::stream)
-                        .findFirst()
-                        .or(() ->
-                                cycle(
-                                        Anomalies::overwrites,
-                                        "each overwrote a value from the one before it (G0)"));
+        Optional<Conclusion> found = all.stream()
+                .flatMap(each -> IntStream.range(0, each.steps().size()).mapToObj(i -> badRead(each, i)))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .or(() -> cycle(Anomalies::overwrites, "each overwrote a value from the one before it (G0)"));
         if (model.includes(ConsistencyModel.READ_COMMITTED)) {
-            found =
-                    found.or(() ->
-                            cycle(
-                                    Anomalies::readsFrom,
-                                    "each read a value from the one before it (G1c)"));
+            found = found.or(() -> cycle(Anomalies::readsFrom, "each read a value from the one before it (G1c)"));
         }
-        return model.includes(ConsistencyModel.SERIALIZABLE)
-                ? found.or(() -> unserializable(budget))
-                : found;
+        return model.includes(ConsistencyModel.SERIALIZABLE) ? found.or(() -> unserializable(budget)) : found;
     }
 
     private Optional<Conclusion> badRead(Transaction reader, int index) {
@@ -69,8 +55,7 @@ final class Anomalies {
         }
         Transaction writer = writers.get(read.source());
         boolean foreign = writer != null && writer.call() != reader.call();
-        if (own != Transaction.NOTHING
-                && (!foreign || model.includes(ConsistencyModel.SERIALIZABLE))) {
+        if (own != Transaction.NOTHING && (!foreign || model.includes(ConsistencyModel.SERIALIZABLE))) {
             return wrong(reader, read, "after it had written " + own, reader);
         }
         if (writer == null || writer.call() > reader.end()) {
@@ -87,27 +72,18 @@ final class Anomalies {
         }
         return writer.written(read.key()) == read.value()
                 ? Optional.empty()
-                : wrong(
-                        reader,
-                        read,
-                        "from a transaction that went on to overwrite it (G1b)",
-                        writer);
+                : wrong(reader, read, "from a transaction that went on to overwrite it (G1b)", writer);
     }
 
     private static Optional<Conclusion> wrong(
             Transaction reader, Transaction.Step read, String why, Transaction writer) {
         return Optional.of(
-                Conclusion.invalid(
-                        "%s read %s %s.".formatted(reader.name(), read, why),
-                        writer.line(),
-                        reader.line()));
+                Conclusion.invalid("%s read %s %s.".formatted(reader.name(), read, why), writer.line(), reader.line()));
     }
 
     private static boolean readsFrom(Transaction writer, Transaction reader) {
         for (Transaction.Step step : reader.steps()) {
-            if (!step.write()
-                    && step.value() != Transaction.NOTHING
-                    && writer.written(step.key()) == step.value()) {
+            if (!step.write() && step.value() != Transaction.NOTHING && writer.written(step.key()) == step.value()) {
                 return true;
             }
         }
@@ -118,23 +94,21 @@ final class Anomalies {
     private static boolean overwrites(Transaction first, Transaction second) {
         return readsFrom(first, second)
                 && second.externalReads().stream()
-                        .anyMatch(read ->
-                                read.value() != Transaction.NOTHING
-                                        && first.written(read.key()) == read.value()
-                                        && second.written(read.key()) != Transaction.NOTHING);
+                        .anyMatch(read -> read.value() != Transaction.NOTHING
+                                && first.written(read.key()) == read.value()
+                                && second.written(read.key()) != Transaction.NOTHING);
     }
 
     /// Whether the reader saw a value that's older than what the writer wrote.
     private boolean misses(Transaction reader, Transaction writer, boolean realTime) {
         return writer.isOk()
-                && reader.externalReads().stream()
-                        .anyMatch(read -> {
-                            Transaction source = writers.get(read.source());
-                            return writer.written(read.key()) != Transaction.NOTHING
-                                    && (source == null
-                                            || writer.externalReads().contains(read)
-                                            || (realTime && source.precedes(writer)));
-                        });
+                && reader.externalReads().stream().anyMatch(read -> {
+                    Transaction source = writers.get(read.source());
+                    return writer.written(read.key()) != Transaction.NOTHING
+                            && (source == null
+                                    || writer.externalReads().contains(read)
+                                    || (realTime && source.precedes(writer)));
+                });
     }
 
     /// Real time makes the search fast, and an order that agrees with it serves both models. Cycles
@@ -144,20 +118,16 @@ final class Anomalies {
         if (strict instanceof Result.Linearizable) {
             return Optional.empty();
         }
-        Optional<Conclusion> found =
-                cycle(
-                        (first, second) -> readsFrom(first, second) || misses(first, second, false),
-                        "each must come before the next, because it missed that one's write or that one read its write (G2)");
+        Optional<Conclusion> found = cycle(
+                (first, second) -> readsFrom(first, second) || misses(first, second, false),
+                "each must come before the next, because it missed that one's write or that one read its write (G2)");
         if (model == ConsistencyModel.SERIALIZABLE) {
             return found.or(() -> conclusion(SerialOrder.search(all, false, budget)));
         }
-        return found.or(() ->
-                        cycle(
-                                (first, second) ->
-                                        first.precedes(second)
-                                                || readsFrom(first, second)
-                                                || misses(first, second, true),
-                                "each must come before the next, by real time or by what they read, as after a stale read"))
+        return found.or(() -> cycle(
+                        (first, second) ->
+                                first.precedes(second) || readsFrom(first, second) || misses(first, second, true),
+                        "each must come before the next, by real time or by what they read, as after a stale read"))
                 .or(() -> conclusion(strict));
     }
 
@@ -166,13 +136,12 @@ final class Anomalies {
             case Result.Linearizable _ -> Optional.empty();
             case Result.Undecided _ -> Optional.of(UNDECIDED);
             case Result.Violation(String reason, List<Operation> proof) ->
-                    Optional.of(
-                            new Conclusion(
-                                    Conclusion.Validity.INVALID,
-                                    reason,
-                                    proof.stream()
-                                            .map(it -> SerialOrder.transaction(it).line())
-                                            .toList()));
+                Optional.of(new Conclusion(
+                        Conclusion.Validity.INVALID,
+                        reason,
+                        proof.stream()
+                                .map(it -> SerialOrder.transaction(it).line())
+                                .toList()));
         };
     }
 
@@ -190,12 +159,11 @@ final class Anomalies {
                 .mapToObj(start -> shortestCycle(edges, start))
                 .filter(cycle -> !cycle.isEmpty())
                 .min(Comparator.comparingInt(List::size))
-                .map(cycle ->
-                        new Conclusion(
-                                Conclusion.Validity.INVALID,
-                                "%s closes a cycle of %d transactions: %s."
-                                        .formatted(cycle.getLast().name(), cycle.size(), meaning),
-                                cycle.stream().map(Transaction::line).toList()));
+                .map(cycle -> new Conclusion(
+                        Conclusion.Validity.INVALID,
+                        "%s closes a cycle of %d transactions: %s."
+                                .formatted(cycle.getLast().name(), cycle.size(), meaning),
+                        cycle.stream().map(Transaction::line).toList()));
     }
 
     /// Breadth-first. Empty if no cycle goes through the start.

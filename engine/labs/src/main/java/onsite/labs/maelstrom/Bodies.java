@@ -13,8 +13,9 @@ import java.io.UncheckedIOException;
 /// Reads and writes the JSON of messages.
 final class Bodies {
     private static final int SHOWN = 160;
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
 
     private Bodies() {}
 
@@ -42,9 +43,7 @@ final class Bodies {
     /// Equal values give equal text, whatever the order of their fields.
     static String canonical(JsonNode value) {
         try {
-            return JSON.writer()
-                    .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
-                    .writeValueAsString(value);
+            return JSON.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED).writeValueAsString(value);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

@@ -28,58 +28,30 @@ final class ClientPool {
 
     /// @param client has no open request
     /// @param ended is called once, with the answer or after the timeout
-    void ask(
-            int client,
-            String node,
-            ObjectNode request,
-            Duration timeout,
-            Consumer<Exchange> ended) {
+    void ask(int client, String node, ObjectNode request, Duration timeout, Consumer<Exchange> ended) {
         String name = "c" + client;
         long id = lastIds.merge(name, 1L, Long::sum);
         int call = positions++;
         long start = loop.now();
-        waiting.put(
-                name,
-                response -> {
-                    var exchange =
-                            new Exchange(
-                                    client,
-                                    node,
-                                    request,
-                                    response,
-                                    call,
-                                    positions++,
-                                    start,
-                                    loop.now());
-                    if (exchange.isOk()
-                            && !response.path("type").asText().equals(exchange.type() + "_ok")) {
-                        throw exchange.wrong(
-                                "%s's answer to %s must have the type %<s_ok or error."
-                                        .formatted(node, exchange.type()));
-                    }
-                    ended.accept(exchange);
-                });
+        waiting.put(name, response -> {
+            var exchange = new Exchange(client, node, request, response, call, positions++, start, loop.now());
+            if (exchange.isOk() && !response.path("type").asText().equals(exchange.type() + "_ok")) {
+                throw exchange.wrong(
+                        "%s's answer to %s must have the type %<s_ok or error.".formatted(node, exchange.type()));
+            }
+            ended.accept(exchange);
+        });
         loop.after(timeout.toNanos(), () -> end(name, id, MissingNode.getInstance()));
         router.fromClient(new Envelope(name, node, request.deepCopy().put("msg_id", id)));
     }
 
     void receive(Envelope message) {
         JsonNode id = message.body().path("in_reply_to");
-        if (Bodies.isInteger(id)
-                && id.asLong() >= 1
-                && id.asLong() <= lastIds.getOrDefault(message.dest(), 0L)) {
-            end(
-                    message.dest(),
-                    id.asLong(),
-                    message.body().without(List.of("in_reply_to", "msg_id")));
+        if (Bodies.isInteger(id) && id.asLong() >= 1 && id.asLong() <= lastIds.getOrDefault(message.dest(), 0L)) {
+            end(message.dest(), id.asLong(), message.body().without(List.of("in_reply_to", "msg_id")));
         } else if (stray.isEmpty()) {
-            stray =
-                    Optional.of(
-                            "%s sent this to %s, but its in_reply_to matches no request: %s"
-                                    .formatted(
-                                            message.src(),
-                                            message.dest(),
-                                            Bodies.shown(message.body())));
+            stray = Optional.of("%s sent this to %s, but its in_reply_to matches no request: %s"
+                    .formatted(message.src(), message.dest(), Bodies.shown(message.body())));
         }
     }
 

@@ -22,7 +22,8 @@ public record Conclusion(Validity validity, String sentence, List<String> eviden
     }
 
     static Conclusion invalid(String sentence, String... evidence) {
-        return new Conclusion(Validity.INVALID, sentence, Stream.of(evidence).distinct().toList());
+        return new Conclusion(
+                Validity.INVALID, sentence, Stream.of(evidence).distinct().toList());
     }
 
     static Conclusion unknown(String sentence, String... evidence) {

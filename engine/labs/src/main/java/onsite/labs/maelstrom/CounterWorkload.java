@@ -60,13 +60,9 @@ final class CounterWorkload implements Workload {
         }
         for (Exchange read : finalReads) {
             long value = read.integer(read.field("value"));
-            if (value < lowest
-                    || value >= lowest + possible.bitLength()
-                    || !possible.testBit((int) (value - lowest))) {
+            if (value < lowest || value >= lowest + possible.bitLength() || !possible.testBit((int) (value - lowest))) {
                 String others =
-                        open.isEmpty()
-                                ? ""
-                                : ", and the adds with an open outcome can't explain the difference";
+                        open.isEmpty() ? "" : ", and the adds with an open outcome can't explain the difference";
                 return Conclusion.invalid(
                         "%s's final read returned %d, but the acknowledged deltas add up to %d%s."
                                 .formatted(read.node(), value, sum, others),
@@ -78,8 +74,7 @@ final class CounterWorkload implements Workload {
         }
         return Conclusion.valid(
                 open.isEmpty()
-                        ? "In the end, every node returned the sum of all deltas, %d."
-                                .formatted(sum)
+                        ? "In the end, every node returned the sum of all deltas, %d.".formatted(sum)
                         : "In the end, every node returned a sum that fits the deltas.");
     }
 }

@@ -18,10 +18,8 @@ final class EchoWorkload implements Workload {
     public void see(Exchange exchange) {
         JsonNode asked = exchange.request().path("echo");
         if (exchange.isOk() && !exchange.field("echo").equals(asked)) {
-            throw exchange.wrong(
-                    "%s echoed %s instead of %s."
-                            .formatted(
-                                    exchange.node(), Bodies.shown(exchange.field("echo")), asked));
+            throw exchange.wrong("%s echoed %s instead of %s."
+                    .formatted(exchange.node(), Bodies.shown(exchange.field("echo")), asked));
         }
     }
 

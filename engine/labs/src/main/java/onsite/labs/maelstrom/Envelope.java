@@ -12,8 +12,7 @@ record Envelope(String src, String dest, ObjectNode body) {
     static Envelope parse(String node, String line) {
         JsonNode json = Bodies.parse(line);
         if (!json.isObject()) {
-            throw misprint(
-                    node, line, "a line that isn't a JSON object (logs belong on standard error)");
+            throw misprint(node, line, "a line that isn't a JSON object (logs belong on standard error)");
         }
         for (String address : List.of("src", "dest")) {
             if (!json.path(address).isTextual()) {
@@ -27,8 +26,7 @@ record Envelope(String src, String dest, ObjectNode body) {
     }
 
     static RunStopped misprint(String node, String line, String what) {
-        return new RunStopped(
-                Conclusion.invalid(node + " printed " + what + ".", Bodies.shown(line)), node);
+        return new RunStopped(Conclusion.invalid(node + " printed " + what + ".", Bodies.shown(line)), node);
     }
 
     Envelope reply(ObjectNode response) {

@@ -23,9 +23,7 @@ final class EventLoop {
         @Override
         public int compareTo(Delayed delayed) {
             Task other = (Task) delayed;
-            return due == other.due
-                    ? Long.compare(number, other.number)
-                    : Long.signum(due - other.due);
+            return due == other.due ? Long.compare(number, other.number) : Long.signum(due - other.due);
         }
     }
 

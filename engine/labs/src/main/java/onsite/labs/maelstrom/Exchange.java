@@ -45,9 +45,7 @@ record Exchange(
         if (isOk()) {
             return Outcome.OK;
         }
-        return ErrorCode.in(response).filter(ErrorCode::isDefinite).isPresent()
-                ? Outcome.FAILED
-                : Outcome.INDEFINITE;
+        return ErrorCode.in(response).filter(ErrorCode::isDefinite).isPresent() ? Outcome.FAILED : Outcome.INDEFINITE;
     }
 
     /// A field that the response must have.
@@ -76,9 +74,7 @@ record Exchange(
 
     void require(boolean fits, JsonNode value, String expected) {
         if (!fits) {
-            throw wrong(
-                    "%s's %s_ok has %s where %s belongs."
-                            .formatted(node, type(), Bodies.shown(value), expected));
+            throw wrong("%s's %s_ok has %s where %s belongs.".formatted(node, type(), Bodies.shown(value), expected));
         }
     }
 
@@ -91,7 +87,9 @@ record Exchange(
         return timedOut()
                 ? "%s didn't answer %s within %d s"
                         .formatted(
-                                node, type(), Duration.ofNanos(endNanos - startNanos).toSeconds())
+                                node,
+                                type(),
+                                Duration.ofNanos(endNanos - startNanos).toSeconds())
                 : "%s answered %s with %s"
                         .formatted(
                                 node,

@@ -49,12 +49,11 @@ final class KafkaLog {
         place(entry);
         Entry before = lastSends.put(send.client(), entry);
         if (before != null && before.offset() > entry.offset()) {
-            throw new RunStopped(
-                    Conclusion.invalid(
-                            "%s gave a message offset %d of %s, although the same client's previous message got offset %d."
-                                    .formatted(send.node(), entry.offset(), key, before.offset()),
-                            before.line(),
-                            line));
+            throw new RunStopped(Conclusion.invalid(
+                    "%s gave a message offset %d of %s, although the same client's previous message got offset %d."
+                            .formatted(send.node(), entry.offset(), key, before.offset()),
+                    before.line(),
+                    line));
         }
     }
 
@@ -86,33 +85,20 @@ final class KafkaLog {
     private void place(Entry entry) {
         Entry rival = byOffset.putIfAbsent(entry.offset(), entry);
         if (rival != null && rival.message() != entry.message()) {
-            throw new RunStopped(
-                    Conclusion.invalid(
-                            "%s has message %d at offset %d of %s, where %s had message %d."
-                                    .formatted(
-                                            entry.node(),
-                                            entry.message(),
-                                            entry.offset(),
-                                            key,
-                                            rival.node(),
-                                            rival.message()),
-                            rival.line(),
-                            entry.line()));
+            throw new RunStopped(Conclusion.invalid(
+                    "%s has message %d at offset %d of %s, where %s had message %d."
+                            .formatted(
+                                    entry.node(), entry.message(), entry.offset(), key, rival.node(), rival.message()),
+                    rival.line(),
+                    entry.line()));
         }
         Entry twin = byMessage.putIfAbsent(entry.message(), entry);
         if (twin != null && twin.offset() != entry.offset()) {
-            throw new RunStopped(
-                    Conclusion.invalid(
-                            "%s has message %d at offset %d of %s, but %s had it at offset %d."
-                                    .formatted(
-                                            entry.node(),
-                                            entry.message(),
-                                            entry.offset(),
-                                            key,
-                                            twin.node(),
-                                            twin.offset()),
-                            twin.line(),
-                            entry.line()));
+            throw new RunStopped(Conclusion.invalid(
+                    "%s has message %d at offset %d of %s, but %s had it at offset %d."
+                            .formatted(entry.node(), entry.message(), entry.offset(), key, twin.node(), twin.offset()),
+                    twin.line(),
+                    entry.line()));
         }
     }
 
@@ -138,56 +124,39 @@ final class KafkaLog {
 
     private Optional<Conclusion> neverSent(Entry entry) {
         Send send = sends.get(entry.message());
-        String returned =
-                "%s returned message %d from %s".formatted(entry.node(), entry.message(), key);
+        String returned = "%s returned message %d from %s".formatted(entry.node(), entry.message(), key);
         if (send == null) {
-            return Optional.of(
-                    Conclusion.invalid(
-                            returned + ", but no client had sent it there.", entry.line()));
+            return Optional.of(Conclusion.invalid(returned + ", but no client had sent it there.", entry.line()));
         }
         return send.failed()
-                ? Optional.of(
-                        Conclusion.invalid(
-                                returned
-                                        + ", although a definite error had promised that it wasn't appended.",
-                                send.line(),
-                                entry.line()))
+                ? Optional.of(Conclusion.invalid(
+                        returned + ", although a definite error had promised that it wasn't appended.",
+                        send.line(),
+                        entry.line()))
                 : Optional.empty();
     }
 
     private Optional<Conclusion> skipped(Jump jump) {
         return first(jump.from(), jump.to())
-                .map(lost ->
-                        Conclusion.invalid(
-                                "%s's poll returned offset %d of %s but skipped message %d at offset %d."
-                                        .formatted(
-                                                jump.node(),
-                                                jump.to(),
-                                                key,
-                                                lost.message(),
-                                                lost.offset()),
-                                lost.line(),
-                                jump.line()));
+                .map(lost -> Conclusion.invalid(
+                        "%s's poll returned offset %d of %s but skipped message %d at offset %d."
+                                .formatted(jump.node(), jump.to(), key, lost.message(), lost.offset()),
+                        lost.line(),
+                        jump.line()));
     }
 
     private Optional<Conclusion> neverCommitted(Listing listing) {
-        long processed =
-                commits.stream()
-                        .filter(it -> it.call() < listing.end())
-                        .mapToLong(Commit::offset)
-                        .max()
-                        .orElse(-1);
+        long processed = commits.stream()
+                .filter(it -> it.call() < listing.end())
+                .mapToLong(Commit::offset)
+                .max()
+                .orElse(-1);
         return first(processed + 1, listing.offset())
-                .map(lost ->
-                        Conclusion.invalid(
-                                "%s listed offset %d of %s as committed, although no client had committed offset %d."
-                                        .formatted(
-                                                listing.node(),
-                                                listing.offset(),
-                                                key,
-                                                lost.offset()),
-                                lost.line(),
-                                listing.line()));
+                .map(lost -> Conclusion.invalid(
+                        "%s listed offset %d of %s as committed, although no client had committed offset %d."
+                                .formatted(listing.node(), listing.offset(), key, lost.offset()),
+                        lost.line(),
+                        listing.line()));
     }
 
     private Optional<Entry> first(long from, long before) {

@@ -62,11 +62,9 @@ final class KafkaWorkload implements Workload {
         if (exchange.type().equals("send")) {
             log(request.path("key").asText()).sent(exchange);
         } else if (exchange.type().equals("commit_offsets")) {
-            request.path("offsets")
-                    .forEachEntry((key, offset) -> log(key).committed(exchange, offset.asLong()));
+            request.path("offsets").forEachEntry((key, offset) -> log(key).committed(exchange, offset.asLong()));
         } else if (exchange.isOk() && exchange.type().equals("poll")) {
-            request.path("offsets")
-                    .forEachEntry((key, offset) -> polled(exchange, key, offset.asLong()));
+            request.path("offsets").forEachEntry((key, offset) -> polled(exchange, key, offset.asLong()));
         } else if (exchange.isOk()) {
             listed(exchange);
         }
@@ -87,8 +85,7 @@ final class KafkaWorkload implements Workload {
         for (JsonNode name : exchange.request().path("keys")) {
             String key = name.asText();
             JsonNode offsets = exchange.map(exchange.field("offsets"));
-            long offset =
-                    offsets.hasNonNull(key) ? Math.max(0, exchange.integer(offsets.path(key))) : 0;
+            long offset = offsets.hasNonNull(key) ? Math.max(0, exchange.integer(offsets.path(key))) : 0;
             log(key).listed(exchange, offset);
             starts.put(key, offset);
         }
@@ -100,11 +97,8 @@ final class KafkaWorkload implements Workload {
         return logs.values().stream()
                 .flatMap(log -> log.mistake().stream())
                 .findFirst()
-                .orElseGet(() ->
-                        polledAny
-                                ? Conclusion.valid(
-                                        "Every message had one offset, and no poll skipped or reordered a message.")
-                                : Conclusion.unknown(
-                                        "No poll returned a message, so there's too little to check."));
+                .orElseGet(() -> polledAny
+                        ? Conclusion.valid("Every message had one offset, and no poll skipped or reordered a message.")
+                        : Conclusion.unknown("No poll returned a message, so there's too little to check."));
     }
 }

@@ -38,13 +38,10 @@ final class LastWriteWinsStore {
         long now = nanos.getAsLong();
         if (now - gossiped >= GOSSIP_NANOS) {
             gossiped = now;
-            fresh.forEach((key, writes) ->
-                    agreed.put(
-                            key,
-                            Collections.max(
-                                            writes.values(),
-                                            Comparator.comparingLong(Stamped::timestamp))
-                                    .value()));
+            fresh.forEach((key, writes) -> agreed.put(
+                    key,
+                    Collections.max(writes.values(), Comparator.comparingLong(Stamped::timestamp))
+                            .value()));
             fresh.clear();
         }
         String key = request.key();
@@ -52,12 +49,11 @@ final class LastWriteWinsStore {
         Stamped own = fresh.getOrDefault(key, Map.of()).get(replica);
         Optional<String> value = Optional.ofNullable(own == null ? agreed.get(key) : own.value());
         StoreRequest.Effect effect = request.on(value);
-        effect.written()
-                .ifPresent(written -> {
-                    bytes += request.growth(value, written);
-                    fresh.computeIfAbsent(key, _ -> new HashMap<>())
-                            .put(replica, new Stamped(now + replica * SKEW_NANOS, written));
-                });
+        effect.written().ifPresent(written -> {
+            bytes += request.growth(value, written);
+            fresh.computeIfAbsent(key, _ -> new HashMap<>())
+                    .put(replica, new Stamped(now + replica * SKEW_NANOS, written));
+        });
         return effect.response();
     }
 

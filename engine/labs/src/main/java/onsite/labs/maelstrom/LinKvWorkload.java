@@ -46,10 +46,7 @@ final class LinKvWorkload implements Workload {
             return Bodies.of("read").put("key", key);
         }
         int value = writes++ % WRITES_PER_ROUND;
-        int from =
-                random.nextInt(4) > 0
-                        ? lastWritten.getOrDefault(key, 0)
-                        : random.nextInt(value + 1);
+        int from = random.nextInt(4) > 0 ? lastWritten.getOrDefault(key, 0) : random.nextInt(value + 1);
         return random.nextBoolean()
                 ? Bodies.of("write").put("key", key).put("value", value)
                 : Bodies.of("cas").put("key", key).put("from", from).put("to", value);
@@ -61,19 +58,14 @@ final class LinKvWorkload implements Workload {
         if (exchange.type().equals("read")) {
             if (exchange.isOk()) {
                 JsonNode value = exchange.field("value");
-                add(
-                        exchange,
-                        null,
-                        value.isNull() ? null : Long.valueOf(exchange.integer(value)),
-                        exchange.end());
+                add(exchange, null, value.isNull() ? null : Long.valueOf(exchange.integer(value)), exchange.end());
             } else if (exchange.got(ErrorCode.KEY_DOES_NOT_EXIST)) {
                 add(exchange, null, null, exchange.end());
             }
         } else if (exchange.outcome() != Exchange.Outcome.FAILED) {
             boolean cas = exchange.type().equals("cas");
             long value = request.path(cas ? "to" : "value").asLong();
-            Object argument =
-                    cas ? List.of(request.path("from").asLong(), value) : Long.valueOf(value);
+            Object argument = cas ? List.of(request.path("from").asLong(), value) : Long.valueOf(value);
             add(exchange, argument, null, exchange.isOk() ? exchange.end() : Operation.NEVER);
             if (exchange.isOk()) {
                 lastWritten.put(request.path("key").asInt(), (int) value);
@@ -81,18 +73,9 @@ final class LinKvWorkload implements Workload {
         }
     }
 
-    private void add(
-            Exchange exchange, @Nullable Object argument, @Nullable Object result, int end) {
+    private void add(Exchange exchange, @Nullable Object argument, @Nullable Object result, int end) {
         String key = "key " + exchange.request().path("key");
-        operations.add(
-                new Operation(
-                        exchange.client(),
-                        exchange.type(),
-                        key,
-                        argument,
-                        result,
-                        exchange.call(),
-                        end));
+        operations.add(new Operation(exchange.client(), exchange.type(), key, argument, result, exchange.call(), end));
         lines.put(exchange.call(), exchange.line());
     }
 
@@ -102,21 +85,19 @@ final class LinKvWorkload implements Workload {
         Model<?> register = Objects.requireNonNull(Model.byName().get("cas-register"));
         return switch (Linearizability.check(new History(operations), register, budget)) {
             case Result.Linearizable _ ->
-                    operations.stream().anyMatch(it -> it.result() != null)
-                            ? Conclusion.valid(
-                                    "Every key was linearizable: one order of the requests explains all answers.")
-                            : Conclusion.unknown(
-                                    "No read returned a value. Raise --rate or --time-limit.");
+                operations.stream().anyMatch(it -> it.result() != null)
+                        ? Conclusion.valid(
+                                "Every key was linearizable: one order of the requests explains all answers.")
+                        : Conclusion.unknown("No read returned a value. Raise --rate or --time-limit.");
             case Result.Undecided _ ->
-                    Conclusion.unknown(
-                            "Too many requests overlap to try all their orders. Lower --concurrency or --rate.");
+                Conclusion.unknown("Too many requests overlap to try all their orders. Lower --concurrency or --rate.");
             case Result.Violation(String reason, List<Operation> proof) ->
-                    new Conclusion(
-                            Conclusion.Validity.INVALID,
-                            reason.replaceFirst(", and nobody had written key \\d+ = null", ""),
-                            proof.stream()
-                                    .map(it -> Objects.requireNonNull(lines.get(it.call())))
-                                    .toList());
+                new Conclusion(
+                        Conclusion.Validity.INVALID,
+                        reason.replaceFirst(", and nobody had written key \\d+ = null", ""),
+                        proof.stream()
+                                .map(it -> Objects.requireNonNull(lines.get(it.call())))
+                                .toList());
         };
     }
 }

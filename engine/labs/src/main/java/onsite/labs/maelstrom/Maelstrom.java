@@ -18,11 +18,7 @@ public final class Maelstrom {
     /// @param progress hears what happens next, in a few words
     /// @throws IOException if our own machinery failed
     public static RunReport run(
-            Workshop workshop,
-            NodeCommand command,
-            RunSettings settings,
-            Random random,
-            Consumer<String> progress)
+            Workshop workshop, NodeCommand command, RunSettings settings, Random random, Consumer<String> progress)
             throws IOException, InterruptedException {
         try (Workplace place = workshop.enter(Progress.NONE);
                 StandardProgram program = NodeFiles.program(command, workshop);

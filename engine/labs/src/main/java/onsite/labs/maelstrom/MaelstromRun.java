@@ -66,12 +66,9 @@ final class MaelstromRun implements AutoCloseable {
             var node = new NodeProcess(name, job, program);
             nodes.put(name, node);
             router.connect(name, node::deliver);
-            node.listen(
-                    loop,
-                    line -> take(name, line),
-                    () -> {
-                        throw new Exited(name);
-                    });
+            node.listen(loop, line -> take(name, line), () -> {
+                throw new Exited(name);
+            });
         }
         try {
             initialize();
@@ -92,17 +89,14 @@ final class MaelstromRun implements AutoCloseable {
         long count = printed.merge(node, 1L, Long::sum);
         // Far more than eager gossip and retries need.
         if (count > 50_000 + 100L * sent + 20 * Duration.ofNanos(loop.now()).toMillis()) {
-            String sentence =
-                    String.format(
-                            Locale.ROOT,
-                            "%s flooded the network with %,d lines in %.1f s, so Onsite stopped the run.",
-                            node,
-                            count,
-                            loop.now() / 1e9);
+            String sentence = String.format(
+                    Locale.ROOT,
+                    "%s flooded the network with %,d lines in %.1f s, so Onsite stopped the run.",
+                    node,
+                    count,
+                    loop.now() / 1e9);
             throw new RunStopped(
-                    line.isBlank()
-                            ? Conclusion.unknown(sentence)
-                            : Conclusion.unknown(sentence, Bodies.shown(line)),
+                    line.isBlank() ? Conclusion.unknown(sentence) : Conclusion.unknown(sentence, Bodies.shown(line)),
                     node);
         }
         if (!line.isBlank()) {
@@ -132,24 +126,17 @@ final class MaelstromRun implements AutoCloseable {
             throw new RunStopped(
                     exchange.timedOut()
                             ? Conclusion.unknown(
-                                    exchange.failure()
-                                            + "; a node must end each message with a newline and flush it.")
+                                    exchange.failure() + "; a node must end each message with a newline and flush it.")
                             : Conclusion.invalid(exchange.failure() + ".", exchange.line()),
                     exchange.node());
         }
     }
 
     /// Each node has a client of its own for this.
-    private void askAll(
-            Function<String, ObjectNode> request, Duration timeout, Consumer<Exchange> ended)
+    private void askAll(Function<String, ObjectNode> request, Duration timeout, Consumer<Exchange> ended)
             throws InterruptedException {
         for (int i = 0; i < names.size(); i++) {
-            clients.ask(
-                    settings.clients() + 1 + i,
-                    names.get(i),
-                    request.apply(names.get(i)),
-                    timeout,
-                    ended);
+            clients.ask(settings.clients() + 1 + i, names.get(i), request.apply(names.get(i)), timeout, ended);
         }
         loop.runUntil(clients::isIdle);
     }
@@ -194,9 +181,7 @@ final class MaelstromRun implements AutoCloseable {
                     }
                 });
         // Makes up for short delays, but sends no burst after all clients were stuck.
-        dueNanos =
-                Math.max(dueNanos, loop.now() - 100_000_000)
-                        + (long) (random.nextDouble(2e9) / settings.rate());
+        dueNanos = Math.max(dueNanos, loop.now() - 100_000_000) + (long) (random.nextDouble(2e9) / settings.rate());
         loop.after(Math.max(0, dueNanos - loop.now()), this::sendNext);
     }
 
@@ -213,34 +198,28 @@ final class MaelstromRun implements AutoCloseable {
     private Conclusion check(List<Exchange> finalReads) {
         progress.accept("checking the answers");
         long deadline = loop.now() + CHECK_TIME.toNanos();
-        Conclusion conclusion =
-                workload.check(
-                        finalReads.stream().filter(Exchange::isOk).toList(),
-                        new Budget(STATES_MAX, () -> loop.now() > deadline));
+        Conclusion conclusion = workload.check(
+                finalReads.stream().filter(Exchange::isOk).toList(),
+                new Budget(STATES_MAX, () -> loop.now() > deadline));
         if (conclusion.isInvalid()) {
             return conclusion;
         }
         return tally.unavailable(settings.availability())
                 .or(tally::untested)
                 .or(() -> router.traffic().partitions() == 0 ? tally.stalled() : Optional.empty())
-                .or(() ->
-                        finalReads.stream()
-                                .filter(it -> !it.isOk())
-                                .findFirst()
-                                .map(it ->
-                                        Conclusion.unknown(
-                                                "At the end, %s, so Onsite can't tell whether it caught up."
-                                                        .formatted(it.failure()),
-                                                it.line())))
+                .or(() -> finalReads.stream()
+                        .filter(it -> !it.isOk())
+                        .findFirst()
+                        .map(it -> Conclusion.unknown(
+                                "At the end, %s, so Onsite can't tell whether it caught up.".formatted(it.failure()),
+                                it.line())))
                 .orElse(conclusion);
     }
 
-    private RunReport report(Conclusion conclusion, Optional<String> suspect)
-            throws InterruptedException {
-        List<String> logged =
-                names.stream()
-                        .filter(it -> settings.allLogs() || suspect.equals(Optional.of(it)))
-                        .toList();
+    private RunReport report(Conclusion conclusion, Optional<String> suspect) throws InterruptedException {
+        List<String> logged = names.stream()
+                .filter(it -> settings.allLogs() || suspect.equals(Optional.of(it)))
+                .toList();
         logged.forEach(name -> node(name).askToExit());
         var logs = new LinkedHashMap<String, String>();
         for (String name : logged) {

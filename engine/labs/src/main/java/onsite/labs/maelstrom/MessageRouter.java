@@ -64,8 +64,7 @@ final class MessageRouter {
     Optional<Envelope> fromNode(String node, String line) {
         Envelope message = Envelope.parse(node, line);
         if (!nodes.containsKey(message.src()) && !CLIENT.matcher(message.src()).matches()) {
-            throw Envelope.misprint(
-                    node, line, "a message whose \"src\" isn't the node_id from init");
+            throw Envelope.misprint(node, line, "a message whose \"src\" isn't the node_id from init");
         }
         if (CLIENT.matcher(message.dest()).matches()) {
             return Optional.of(message);
@@ -82,16 +81,10 @@ final class MessageRouter {
         } else if (Services.NAMES.contains(message.dest())) {
             toService(message, line);
         } else if (message.body().hasNonNull("msg_id")) {
-            toNode(
-                    message.reply(
-                            ErrorCode.NODE_NOT_FOUND.body("There is no node " + message.dest())),
-                    delay());
+            toNode(message.reply(ErrorCode.NODE_NOT_FOUND.body("There is no node " + message.dest())), delay());
         } else {
             throw Envelope.misprint(
-                    node,
-                    line,
-                    "a message for \"%s\", which doesn't exist"
-                            .formatted(Bodies.shown(message.dest())));
+                    node, line, "a message for \"%s\", which doesn't exist".formatted(Bodies.shown(message.dest())));
         }
         return Optional.empty();
     }
@@ -100,14 +93,12 @@ final class MessageRouter {
     private void toService(Envelope message, String line) {
         String src = message.src();
         Runnable read = reserve(message.dest(), line);
-        loop.after(
-                delay(),
-                () -> {
-                    read.run();
-                    Envelope request = Envelope.parse(src, line);
-                    messages++;
-                    toNode(request.reply(services.answer(request)), delay());
-                });
+        loop.after(delay(), () -> {
+            read.run();
+            Envelope request = Envelope.parse(src, line);
+            messages++;
+            toNode(request.reply(services.answer(request)), delay());
+        });
     }
 
     private void toNode(Envelope message, long delayNanos) {
@@ -130,11 +121,10 @@ final class MessageRouter {
         AtomicLong waiting = unread.computeIfAbsent(dest, _ -> new AtomicLong());
         waiting.addAndGet(bytes);
         if (backlog.addAndGet(bytes) > BACKLOG_BYTES_MAX) {
-            String worst =
-                    Collections.max(
-                                    unread.entrySet(),
-                                    Comparator.comparingLong(it -> it.getValue().get()))
-                            .getKey();
+            String worst = Collections.max(
+                            unread.entrySet(),
+                            Comparator.comparingLong(it -> it.getValue().get()))
+                    .getKey();
             throw new RunStopped(
                     Conclusion.unknown(
                             "%d MB of messages piled up, most of them for %s, so the nodes send faster than it reads."
@@ -148,12 +138,11 @@ final class MessageRouter {
     }
 
     private long delay() {
-        double factor =
-                switch (links.distribution()) {
-                    case CONSTANT -> 1;
-                    case UNIFORM -> random.nextDouble(2);
-                    case EXPONENTIAL -> random.nextExponential();
-                };
+        double factor = switch (links.distribution()) {
+            case CONSTANT -> 1;
+            case UNIFORM -> random.nextDouble(2);
+            case EXPONENTIAL -> random.nextExponential();
+        };
         return (long) (factor * links.latency().toNanos());
     }
 
@@ -161,10 +150,8 @@ final class MessageRouter {
     /// time limit.
     void startPartitions(Duration timeLimit) {
         links.partitionInterval()
-                .ifPresent(interval ->
-                        loop.after(
-                                around(Math.min(interval.toNanos(), timeLimit.toNanos() / 3)),
-                                () -> flip(interval)));
+                .ifPresent(interval -> loop.after(
+                        around(Math.min(interval.toNanos(), timeLimit.toNanos() / 3)), () -> flip(interval)));
     }
 
     private void flip(Duration interval) {

@@ -19,24 +19,20 @@ public record NodeCommand(Path program, List<String> arguments, Path folder) {
     /// @param folder an absolute path
     /// @throws IllegalArgumentException with a sentence, if there's no such program
     public static NodeCommand of(String bin, List<String> arguments, Path folder) {
-        List<String> words =
-                Files.exists(folder.resolve(bin))
-                        ? List.of(bin)
-                        : List.of(bin.strip().split("\\s+"));
+        List<String> words = Files.exists(folder.resolve(bin))
+                ? List.of(bin)
+                : List.of(bin.strip().split("\\s+"));
         String name = words.getFirst();
         Path file = folder.resolve(name).normalize();
-        Path program =
-                Files.isRegularFile(file) || name.contains("/")
-                        ? file
-                        : Programs.find(name).orElse(file);
+        Path program = Files.isRegularFile(file) || name.contains("/")
+                ? file
+                : Programs.find(name).orElse(file);
         if (Files.isDirectory(program)) {
-            throw new IllegalArgumentException(
-                    "--bin needs a program, but %s is a folder.".formatted(program));
+            throw new IllegalArgumentException("--bin needs a program, but %s is a folder.".formatted(program));
         }
         if (!Files.isRegularFile(program)) {
             throw new IllegalArgumentException(
-                    "There is no program %s. Build your node, and pass its path to --bin."
-                            .formatted(name));
+                    "There is no program %s. Build your node, and pass its path to --bin.".formatted(name));
         }
         if (!Files.isExecutable(program)) {
             throw new IllegalArgumentException(

@@ -26,17 +26,10 @@ import onsite.workshop.sandbox.SharedLibraries;
 /// Decides what a node sees in its sandbox, all of it read-only: the system's programs, its
 /// interpreter, and the folders of the files on its command line.
 final class NodeFiles {
-    private static final List<Path> SYSTEM =
-            Stream.of(
-                            "/usr",
-                            "/bin",
-                            "/sbin",
-                            "/lib",
-                            "/etc/alternatives",
-                            "/etc/ld.so.cache",
-                            "/nix/store")
-                    .map(Path::of)
-                    .toList();
+    private static final List<Path> SYSTEM = Stream.of(
+                    "/usr", "/bin", "/sbin", "/lib", "/etc/alternatives", "/etc/ld.so.cache", "/nix/store")
+            .map(Path::of)
+            .toList();
 
     /// Programs that a start script may call.
     private static final Pattern INTERPRETER =
@@ -63,7 +56,8 @@ final class NodeFiles {
         for (String argument : command.arguments()) {
             words.add(argument);
             for (String part : argument.split(":")) { // as in a class path
-                Path file = command.folder().resolve(part.replaceFirst("/\\*$", "")).normalize();
+                Path file =
+                        command.folder().resolve(part.replaceFirst("/\\*$", "")).normalize();
                 if (!part.isEmpty() && Files.exists(file)) {
                     files.addAround(file);
                 }
@@ -76,13 +70,7 @@ final class NodeFiles {
                 NodeProcess.wrapped(words, String.join(":", files.path)),
                 files.mounts,
                 command.folder(),
-                Map.of(
-                        "LC_ALL",
-                        "C.UTF-8",
-                        "HOME",
-                        "/tmp",
-                        "LD_LIBRARY_PATH",
-                        String.join(":", files.libraryPath)),
+                Map.of("LC_ALL", "C.UTF-8", "HOME", "/tmp", "LD_LIBRARY_PATH", String.join(":", files.libraryPath)),
                 0,
                 0,
                 empty);
@@ -120,25 +108,23 @@ final class NodeFiles {
 
     private void addScript(Path script, String text) throws IOException {
         addInstallation(script);
-        List<String> words =
-                List.of(text.lines().findFirst().orElseThrow().substring(2).strip().split("\\s+"));
-        String named =
-                words.getFirst().endsWith("/env")
-                        ? words.stream()
-                                .skip(1)
-                                .filter(it -> !it.startsWith("-"))
-                                .findFirst()
-                                .orElse("sh")
-                        : words.getFirst();
+        List<String> words = List.of(
+                text.lines().findFirst().orElseThrow().substring(2).strip().split("\\s+"));
+        String named = words.getFirst().endsWith("/env")
+                ? words.stream()
+                        .skip(1)
+                        .filter(it -> !it.startsWith("-"))
+                        .findFirst()
+                        .orElse("sh")
+                : words.getFirst();
         var names = new LinkedHashSet<>(List.of(named));
         if (named.endsWith("sh")) {
             INTERPRETER.matcher(text).results().forEach(found -> names.add(found.group()));
         }
         for (String name : names) {
-            Optional<Path> interpreter =
-                    name.startsWith("/")
-                            ? Optional.of(Path.of(name)).filter(Files::isRegularFile)
-                            : Programs.find(name);
+            Optional<Path> interpreter = name.startsWith("/")
+                    ? Optional.of(Path.of(name)).filter(Files::isRegularFile)
+                    : Programs.find(name);
             if (interpreter.isPresent()) {
                 var _ = addInterpreter(interpreter.get());
             }
@@ -147,10 +133,9 @@ final class NodeFiles {
 
     /// @return the interpreter, or the real Python behind a version manager's shim
     private Path addInterpreter(Path found) throws IOException {
-        Path interpreter =
-                found.endsWith("shims/python3") || found.endsWith("shims/python")
-                        ? workshop.toolchain(Language.PYTHON).home().orElse(found).toAbsolutePath()
-                        : found.toAbsolutePath();
+        Path interpreter = found.endsWith("shims/python3") || found.endsWith("shims/python")
+                ? workshop.toolchain(Language.PYTHON).home().orElse(found).toAbsolutePath()
+                : found.toAbsolutePath();
         if (SYSTEM.stream().noneMatch(interpreter::startsWith)) {
             path.add(folderOf(interpreter).toString());
         }
@@ -163,10 +148,9 @@ final class NodeFiles {
     private void addInstallation(Path program) throws IOException {
         Path folder = folderOf(program);
         Path above = folderOf(folder);
-        boolean installed =
-                (folder.endsWith("bin") || folder.endsWith("shims"))
-                        && !USER_HOME.startsWith(above)
-                        && !above.equals(USER_HOME.resolve(".local"));
+        boolean installed = (folder.endsWith("bin") || folder.endsWith("shims"))
+                && !USER_HOME.startsWith(above)
+                && !above.equals(USER_HOME.resolve(".local"));
         addFolder(installed ? above : folder);
     }
 
@@ -184,20 +168,16 @@ final class NodeFiles {
     /// A node may run as another user, who can't enter a private folder. So it gets the entries of
     /// such a folder, and of the home folder, one by one and without the hidden ones.
     private void addFolder(Path folder) throws IOException {
-        if (folder.getNameCount() == 0
-                || Stream.of("/proc", "/sys", "/dev").anyMatch(folder::startsWith)) {
+        if (folder.getNameCount() == 0 || Stream.of("/proc", "/sys", "/dev").anyMatch(folder::startsWith)) {
             return;
         }
         if (!USER_HOME.startsWith(folder)
-                && Files.getPosixFilePermissions(folder)
-                        .contains(PosixFilePermission.OTHERS_EXECUTE)) {
+                && Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE)) {
             visible.add(folder);
             return;
         }
         try (Stream<Path> entries = Files.list(folder)) {
-            entries.filter(it ->
-                            !it.getFileName().toString().startsWith(".")
-                                    && !USER_HOME.startsWith(it))
+            entries.filter(it -> !it.getFileName().toString().startsWith(".") && !USER_HOME.startsWith(it))
                     .filter(it -> Files.isRegularFile(it) || Files.isDirectory(it))
                     .sorted()
                     .limit(ENTRIES_MAX)
@@ -211,14 +191,14 @@ final class NodeFiles {
 
     /// @param empty is mounted in the working folder if nothing else makes that folder exist
     private void mountAll(Path working, Path empty) throws IOException {
-        List<Path> tools =
-                Stream.of("setpriv", "prlimit").flatMap(it -> Programs.find(it).stream()).toList();
-        List<Path> links =
-                new SharedLibraries(workshop.cache())
-                        .mounts(tools).stream()
-                                .map(Mount::target)
-                                .filter(Files::isSymbolicLink)
-                                .toList();
+        List<Path> tools = Stream.of("setpriv", "prlimit")
+                .flatMap(it -> Programs.find(it).stream())
+                .toList();
+        List<Path> links = new SharedLibraries(workshop.cache())
+                .mounts(tools).stream()
+                        .map(Mount::target)
+                        .filter(Files::isSymbolicLink)
+                        .toList();
         for (Path each : visible) {
             if (visible.headSet(each).stream().noneMatch(each::startsWith)) {
                 mount(each, links);

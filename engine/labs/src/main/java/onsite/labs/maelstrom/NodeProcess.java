@@ -27,8 +27,7 @@ final class NodeProcess {
     /// Keeps the start and the end of standard error. The workshop would end a process that logs
     /// too much, and Maelstrom's libraries log every message. `dd` passes the start on at once, so
     /// we have it even if the node hangs; `tail` prints only after the node has exited.
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             PATH=$1; shift; ulimit -s 8192 2>/dev/null; exec 3>&1
             status=$({ { "$@" 2>&1 >&3 3>&- 4>&-; echo $? >&4; } |
                 { dd bs=1024 count=1000 2>/dev/null; printf '\\036'; tail -c 16384; } >&2; } 4>&1)
@@ -57,8 +56,7 @@ final class NodeProcess {
 
     NodeProcess(String name, Job job, StandardProgram program) throws IOException {
         this.name = name;
-        this.program =
-                job.start(new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE));
+        this.program = job.start(new Launch(program, List.of(), List.of(), Optional.empty(), ALLOWANCE));
     }
 
     /// @param path where the node looks for programs
@@ -71,11 +69,7 @@ final class NodeProcess {
     /// @param exited is called on the loop, after the last line
     void listen(EventLoop loop, Consumer<String> printed, Runnable exited) {
         threads.add(Thread.ofPlatform().daemon().name(name + "-input").start(this::write));
-        threads.add(
-                Thread.ofPlatform()
-                        .daemon()
-                        .name(name + "-output")
-                        .start(() -> read(loop, printed, exited)));
+        threads.add(Thread.ofPlatform().daemon().name(name + "-output").start(() -> read(loop, printed, exited)));
     }
 
     void deliver(MessageRouter.Delivery delivery) {
@@ -84,9 +78,7 @@ final class NodeProcess {
 
     private void write() {
         try (OutputStream out = program.input()) {
-            for (MessageRouter.Delivery next = input.take();
-                    !next.line().isEmpty();
-                    next = input.take()) {
+            for (MessageRouter.Delivery next = input.take(); !next.line().isEmpty(); next = input.take()) {
                 out.write((next.line() + "\n").getBytes(StandardCharsets.UTF_8));
                 next.read().run();
                 if (input.isEmpty()) {
@@ -105,23 +97,18 @@ final class NodeProcess {
                 String line = lines.next();
                 int cost = Math.min(line.length() + 100, 32 << 10);
                 credit.acquire(cost);
-                loop.after(
-                        0,
-                        () -> {
-                            credit.release(cost);
-                            printed.accept(line);
-                        });
+                loop.after(0, () -> {
+                    credit.release(cost);
+                    printed.accept(line);
+                });
             }
         } catch (Lines.TooLong _) {
-            loop.after(
-                    0,
-                    () -> {
-                        throw new RunStopped(
-                                Conclusion.unknown(
-                                        "%s printed %d MB without a newline, which is more than a message may have."
-                                                .formatted(name, Lines.BYTES_MAX >> 20)),
-                                name);
-                    });
+            loop.after(0, () -> {
+                throw new RunStopped(
+                        Conclusion.unknown("%s printed %d MB without a newline, which is more than a message may have."
+                                .formatted(name, Lines.BYTES_MAX >> 20)),
+                        name);
+            });
         } catch (IOException _) {
             loop.after(0, exited);
         } catch (InterruptedException _) {
@@ -138,13 +125,11 @@ final class NodeProcess {
         StandardRun run = ended();
         if (run.exit().outOfMemory() || run.ending() == RunLog.Ending.MEMORY) {
             return Conclusion.unknown(
-                    "%s needed more than the %d GB of memory that a node may use."
-                            .formatted(name, MEMORY_BYTES >> 30));
+                    "%s needed more than the %d GB of memory that a node may use.".formatted(name, MEMORY_BYTES >> 30));
         }
-        String how =
-                run.exit().signalled()
-                        ? "%s died from signal %d".formatted(name, run.exit().signal())
-                        : "%s exited with status %d".formatted(name, run.exit().status());
+        String how = run.exit().signalled()
+                ? "%s died from signal %d".formatted(name, run.exit().signal())
+                : "%s exited with status %d".formatted(name, run.exit().status());
         if (!initialized) {
             return Conclusion.unknown(how + " before it answered init.");
         }
@@ -169,8 +154,7 @@ final class NodeProcess {
         StandardRun run = ended();
         String text = run.errors().text();
         if (text.endsWith(AFTER_START) && run.exit().killed()) {
-            text +=
-                    "\n(The rest is missing, because the node didn't exit at the end of its input.)";
+            text += "\n(The rest is missing, because the node didn't exit at the end of its input.)";
         }
         text = text.replace(AFTER_START, "").stripTrailing();
         return text.length() <= LOG_BYTES ? text : text.substring(text.length() - LOG_BYTES);

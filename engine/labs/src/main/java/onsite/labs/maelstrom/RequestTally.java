@@ -42,11 +42,9 @@ final class RequestTally {
         }
         firstFailures.putIfAbsent(exchange.type(), exchange);
         // A store that says "no such key" or "another value" has done its job.
-        boolean served =
-                exchange.request().has("key")
-                        && StoreRequest.FIELDS.containsKey(exchange.type())
-                        && (exchange.got(ErrorCode.KEY_DOES_NOT_EXIST)
-                                || exchange.got(ErrorCode.PRECONDITION_FAILED));
+        boolean served = exchange.request().has("key")
+                && StoreRequest.FIELDS.containsKey(exchange.type())
+                && (exchange.got(ErrorCode.KEY_DOES_NOT_EXIST) || exchange.got(ErrorCode.PRECONDITION_FAILED));
         if (!served) {
             unserved++;
             firstUnserved = firstUnserved.or(() -> Optional.of(exchange));
@@ -58,11 +56,10 @@ final class RequestTally {
         int total = outcomes().total();
         return firstUnserved
                 .filter(_ -> (double) (total - unserved) / total < share)
-                .map(first ->
-                        Conclusion.invalid(
-                                "%s, and only %d of %d requests succeeded, which is less than --availability asks for."
-                                        .formatted(first.failure(), total - unserved, total),
-                                first.line()));
+                .map(first -> Conclusion.invalid(
+                        "%s, and only %d of %d requests succeeded, which is less than --availability asks for."
+                                .formatted(first.failure(), total - unserved, total),
+                        first.line()));
     }
 
     /// Nodes that refuse everything break no rule, but haven't earned "valid" either.
@@ -70,20 +67,16 @@ final class RequestTally {
         return firstFailures.values().stream()
                 .filter(it -> !succeeded.contains(it.type()))
                 .findFirst()
-                .map(first ->
-                        Conclusion.unknown(
-                                "No %s succeeded, so there's too little to check: %s."
-                                        .formatted(first.type(), first.failure()),
-                                first.line()));
+                .map(first -> Conclusion.unknown(
+                        "No %s succeeded, so there's too little to check: %s.".formatted(first.type(), first.failure()),
+                        first.line()));
     }
 
     /// A node that hangs gives no wrong answers, either.
     Optional<Conclusion> stalled() {
         return silent.values().stream()
                 .findFirst()
-                .map(first ->
-                        Conclusion.unknown(
-                                first.failure() + ", and never answered again.", first.line()));
+                .map(first -> Conclusion.unknown(first.failure() + ", and never answered again.", first.line()));
     }
 
     RunReport.Outcomes outcomes() {

@@ -42,8 +42,7 @@ public record RunReport(
         }
 
         private static double at(List<Long> sorted, int percent) {
-            return Math.round(sorted.get(Math.ceilDiv(sorted.size() * percent, 100) - 1) / 1e5)
-                    / 10.0;
+            return Math.round(sorted.get(Math.ceilDiv(sorted.size() * percent, 100) - 1) / 1e5) / 10.0;
         }
     }
 

@@ -36,8 +36,7 @@ public record RunSettings(
     ///
     /// @param latency the mean
     /// @param partitionInterval the mean time until a partition starts or ends; empty for none
-    public record Links(
-            Duration latency, Distribution distribution, Optional<Duration> partitionInterval) {}
+    public record Links(Duration latency, Distribution distribution, Optional<Duration> partitionInterval) {}
 
     public enum Distribution {
         CONSTANT,
@@ -49,9 +48,7 @@ public record RunSettings(
     /// give up sooner, unless their timeouts would count against the nodes.
     Duration requestTimeout() {
         boolean hurried =
-                workload == WorkloadKind.LIN_KV
-                        && links.partitionInterval().isPresent()
-                        && availability == 0;
+                workload == WorkloadKind.LIN_KV && links.partitionInterval().isPresent() && availability == 0;
         return hurried
                 ? Collections.max(List.of(timeout.dividedBy(5), links.latency().multipliedBy(10)))
                 : timeout;

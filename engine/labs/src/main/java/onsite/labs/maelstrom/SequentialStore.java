@@ -30,9 +30,7 @@ final class SequentialStore {
 
     ObjectNode answer(String node, StoreRequest request) {
         String key = request.key();
-        long past =
-                random.nextLong(
-                        Math.max(seen.getOrDefault(node, 0L), version - lagMax), version + 1);
+        long past = random.nextLong(Math.max(seen.getOrDefault(node, 0L), version - lagMax), version + 1);
         Optional<String> value = valueAt(past, key);
         StoreRequest.Effect effect = request.on(value);
         if (effect.written().isEmpty() || effect.written().equals(value)) {
@@ -41,15 +39,14 @@ final class SequentialStore {
         }
         Optional<String> latest = valueAt(version, key);
         effect = request.on(latest);
-        effect.written()
-                .ifPresent(written -> {
-                    values.put(key, written);
-                    bytes += request.growth(latest, written);
-                    recent.addLast(new Change(++version, key, latest));
-                    if (recent.size() > lagMax) {
-                        recent.removeFirst();
-                    }
-                });
+        effect.written().ifPresent(written -> {
+            values.put(key, written);
+            bytes += request.growth(latest, written);
+            recent.addLast(new Change(++version, key, latest));
+            if (recent.size() > lagMax) {
+                recent.removeFirst();
+            }
+        });
         seen.put(node, version);
         return effect.response();
     }

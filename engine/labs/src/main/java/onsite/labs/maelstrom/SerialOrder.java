@@ -25,12 +25,11 @@ final class SerialOrder implements Model<List<Long>> {
         if (budget.expired().getAsBoolean()) {
             return new Result.Undecided();
         }
-        Set<Transaction.Step> read =
-                transactions.stream()
-                        .flatMap(it -> it.steps().stream())
-                        .filter(step -> !step.write())
-                        .map(Transaction.Step::source)
-                        .collect(Collectors.toSet());
+        Set<Transaction.Step> read = transactions.stream()
+                .flatMap(it -> it.steps().stream())
+                .filter(step -> !step.write())
+                .map(Transaction.Step::source)
+                .collect(Collectors.toSet());
         int shift = realTime ? 0 : transactions.getLast().call();
         var operations = new ArrayList<Operation>();
         for (Transaction each : transactions) {
@@ -38,15 +37,14 @@ final class SerialOrder implements Model<List<Long>> {
             if (each.isOk()
                     || (each.outcome() == Exchange.Outcome.INDEFINITE
                             && each.steps().stream().anyMatch(read::contains))) {
-                operations.add(
-                        new Operation(
-                                operations.size(),
-                                "txn",
-                                "",
-                                each,
-                                null,
-                                each.call(),
-                                each.isOk() ? each.end() + shift : Operation.NEVER));
+                operations.add(new Operation(
+                        operations.size(),
+                        "txn",
+                        "",
+                        each,
+                        null,
+                        each.call(),
+                        each.isOk() ? each.end() + shift : Operation.NEVER));
             }
         }
         return Linearizability.check(new History(operations), new SerialOrder(), budget);
@@ -82,13 +80,11 @@ final class SerialOrder implements Model<List<Long>> {
 
     @Override
     public Optional<String> reason(List<Operation> all, List<Operation> proof, Operation last) {
-        String reads =
-                transaction(last).externalReads().stream()
-                        .map(Object::toString)
-                        .distinct()
-                        .collect(Collectors.joining(" and "));
-        return Optional.of(
-                "%s read %s, which no order of the transactions explains."
-                        .formatted(transaction(last).name(), reads));
+        String reads = transaction(last).externalReads().stream()
+                .map(Object::toString)
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        return Optional.of("%s read %s, which no order of the transactions explains."
+                .formatted(transaction(last).name(), reads));
     }
 }

@@ -36,17 +36,15 @@ final class Services {
             return Bodies.of("ts_ok").put("ts", timestamp++);
         }
         if (oracle || fields == null) {
-            return ErrorCode.NOT_SUPPORTED.body(
-                    "%s has no \"%s\"".formatted(request.dest(), Bodies.shown(type)));
+            return ErrorCode.NOT_SUPPORTED.body("%s has no \"%s\"".formatted(request.dest(), Bodies.shown(type)));
         }
         if (!fields.stream().allMatch(request.body()::has)) {
             return ErrorCode.MALFORMED_REQUEST.body(type + " needs " + String.join(", ", fields));
         }
         if (linearizable.bytes() + sequential.bytes() + lastWriteWins.bytes() > STORED_BYTES_MAX) {
             throw new RunStopped(
-                    Conclusion.unknown(
-                            "The nodes stored more than %d MB in the services, which is all they hold."
-                                    .formatted(STORED_BYTES_MAX >> 20)));
+                    Conclusion.unknown("The nodes stored more than %d MB in the services, which is all they hold."
+                            .formatted(STORED_BYTES_MAX >> 20)));
         }
         var parsed = new StoreRequest(request.body());
         return switch (request.dest()) {

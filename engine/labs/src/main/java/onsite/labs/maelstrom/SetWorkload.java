@@ -41,8 +41,7 @@ final class SetWorkload implements Workload {
 
     static SetWorkload broadcast(Map<String, List<String>> neighbors, Random random) {
         ObjectNode topology = Bodies.of("topology").set("topology", Bodies.tree(neighbors));
-        return new SetWorkload(
-                new Names("broadcast", "message", "messages"), Optional.of(topology), random);
+        return new SetWorkload(new Names("broadcast", "message", "messages"), Optional.of(topology), random);
     }
 
     static SetWorkload growOnly(Random random) {
@@ -65,19 +64,15 @@ final class SetWorkload implements Workload {
     public void see(Exchange exchange) {
         if (exchange.type().equals(names.add())) {
             int value = exchange.request().path(names.value()).asInt();
-            additions.put(
-                    value, new Addition(exchange.outcome(), exchange.endNanos(), exchange.line()));
+            additions.put(value, new Addition(exchange.outcome(), exchange.endNanos(), exchange.line()));
             if (exchange.isOk()) {
                 acknowledged.set(value);
                 staleNanos.put(value, 0L);
             }
         } else if (exchange.isOk()) {
             missing(exchange).stream()
-                    .forEach(value ->
-                            staleNanos.merge(
-                                    value,
-                                    exchange.startNanos() - addition(value).endNanos(),
-                                    Math::max));
+                    .forEach(value -> staleNanos.merge(
+                            value, exchange.startNanos() - addition(value).endNanos(), Math::max));
         }
     }
 
@@ -88,8 +83,7 @@ final class SetWorkload implements Workload {
         for (JsonNode element : read.list(read.field(names.values()))) {
             if (!Bodies.isInteger(element) || element.asLong() < 0 || element.asLong() >= next) {
                 throw read.wrong(
-                        "%s returned %s, which no client had sent."
-                                .formatted(read.node(), Bodies.shown(element)));
+                        "%s returned %s, which no client had sent.".formatted(read.node(), Bodies.shown(element)));
             }
             int value = element.asInt();
             missing.clear(value);
@@ -117,10 +111,7 @@ final class SetWorkload implements Workload {
             BitSet lost = missing(read);
             if (!lost.isEmpty()) {
                 int value = lost.nextSetBit(0);
-                String more =
-                        lost.cardinality() == 1
-                                ? ""
-                                : " and %d more".formatted(lost.cardinality() - 1);
+                String more = lost.cardinality() == 1 ? "" : " and %d more".formatted(lost.cardinality() - 1);
                 return Conclusion.invalid(
                         "%s's final read lacks the acknowledged %s %d%s."
                                 .formatted(read.node(), names.value(), value, more),
@@ -138,8 +129,7 @@ final class SetWorkload implements Workload {
                         seen.line());
             }
         }
-        return Conclusion.valid(
-                "In the end, every node had every acknowledged %s.".formatted(names.value()));
+        return Conclusion.valid("In the end, every node had every acknowledged %s.".formatted(names.value()));
     }
 
     @Override

@@ -12,13 +12,7 @@ record StoreRequest(JsonNode body) {
 
     /// What each type of request must have.
     static final Map<String, List<String>> FIELDS =
-            Map.of(
-                    "read",
-                    List.of("key"),
-                    "write",
-                    List.of("key", "value"),
-                    "cas",
-                    List.of("key", "from", "to"));
+            Map.of("read", List.of("key"), "write", List.of("key", "value"), "cas", List.of("key", "from", "to"));
 
     /// @param written the key's new value; empty if the request doesn't write
     record Effect(ObjectNode response, Optional<String> written) {}
@@ -33,20 +27,16 @@ record StoreRequest(JsonNode body) {
         if (type.equals("write")) {
             return new Effect(Bodies.of("write_ok"), Optional.of(text("value")));
         }
-        boolean creates = type.equals("cas") && body.path("create_if_not_exists").asBoolean();
+        boolean creates =
+                type.equals("cas") && body.path("create_if_not_exists").asBoolean();
         if (value.isEmpty() && !creates) {
-            return new Effect(
-                    ErrorCode.KEY_DOES_NOT_EXIST.body("key does not exist"), Optional.empty());
+            return new Effect(ErrorCode.KEY_DOES_NOT_EXIST.body("key does not exist"), Optional.empty());
         }
         if (type.equals("read")) {
-            return new Effect(
-                    Bodies.of("read_ok").set("value", Bodies.parse(value.orElseThrow())),
-                    Optional.empty());
+            return new Effect(Bodies.of("read_ok").set("value", Bodies.parse(value.orElseThrow())), Optional.empty());
         }
         if (value.isPresent() && !value.get().equals(text("from"))) {
-            String text =
-                    "the value is %s, not %s"
-                            .formatted(Bodies.shown(value.get()), Bodies.shown(text("from")));
+            String text = "the value is %s, not %s".formatted(Bodies.shown(value.get()), Bodies.shown(text("from")));
             return new Effect(ErrorCode.PRECONDITION_FAILED.body(text), Optional.empty());
         }
         return new Effect(Bodies.of("cas_ok"), Optional.of(text("to")));
@@ -55,9 +45,7 @@ record StoreRequest(JsonNode body) {
     /// About how much more memory a store needs after it replaced one value with another.
     long growth(Optional<String> before, String after) {
         long added = after.length();
-        return before.isPresent()
-                ? added - before.get().length()
-                : added + key().length() + ENTRY_BYTES;
+        return before.isPresent() ? added - before.get().length() : added + key().length() + ENTRY_BYTES;
     }
 
     private String text(String field) {

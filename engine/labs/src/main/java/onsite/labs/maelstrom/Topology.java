@@ -22,9 +22,7 @@ public enum Topology {
             neighbors.put(
                     nodes.get(node),
                     IntStream.range(0, count)
-                            .filter(it ->
-                                    it != node
-                                            && links(Math.min(node, it), Math.max(node, it), count))
+                            .filter(it -> it != node && links(Math.min(node, it), Math.max(node, it), count))
                             .mapToObj(nodes::get)
                             .toList());
         }

@@ -9,8 +9,7 @@ import java.util.stream.IntStream;
 ///
 /// @param steps only its writes, unless it succeeded
 /// @param name such as `client 2's transaction on n1`
-record Transaction(
-        Exchange.Outcome outcome, List<Step> steps, int call, int end, String name, String line) {
+record Transaction(Exchange.Outcome outcome, List<Step> steps, int call, int end, String name, String line) {
     /// What a read of a key that doesn't exist returns.
     static final long NOTHING = Long.MIN_VALUE;
 
@@ -31,9 +30,8 @@ record Transaction(
         JsonNode asked = exchange.request().path("txn");
         JsonNode done = exchange.isOk() ? exchange.list(exchange.field("txn")) : asked;
         if (done.size() != asked.size()) {
-            throw exchange.wrong(
-                    "%s answered a transaction of length %d with one of length %d."
-                            .formatted(exchange.node(), asked.size(), done.size()));
+            throw exchange.wrong("%s answered a transaction of length %d with one of length %d."
+                    .formatted(exchange.node(), asked.size(), done.size()));
         }
         var steps = new ArrayList<Step>();
         for (int i = 0; i < asked.size(); i++) {
@@ -41,8 +39,7 @@ record Transaction(
             Step got = step(exchange, done.path(i));
             if (wanted.write() ? !got.equals(wanted) : got.write() || got.key() != wanted.key()) {
                 throw exchange.wrong(
-                        "%s turned the operation %s into %s."
-                                .formatted(exchange.node(), asked.path(i), done.path(i)));
+                        "%s turned the operation %s into %s.".formatted(exchange.node(), asked.path(i), done.path(i)));
             }
             if (got.write() || exchange.isOk()) {
                 steps.add(got);
@@ -50,12 +47,7 @@ record Transaction(
         }
         String name = "Client %d's transaction on %s".formatted(exchange.client(), exchange.node());
         return new Transaction(
-                exchange.outcome(),
-                List.copyOf(steps),
-                exchange.call(),
-                exchange.end(),
-                name,
-                exchange.line());
+                exchange.outcome(), List.copyOf(steps), exchange.call(), exchange.end(), name, exchange.line());
     }
 
     private static Step step(Exchange exchange, JsonNode json) {

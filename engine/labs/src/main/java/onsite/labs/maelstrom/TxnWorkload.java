@@ -53,9 +53,7 @@ final class TxnWorkload implements Workload {
         Transaction transaction = Transaction.of(exchange);
         int round = exchange.request().path("txn").path(0).path(1).asInt() / KEYS;
         rounds.computeIfAbsent(round, _ -> new ArrayList<>()).add(transaction);
-        readAny |=
-                transaction.externalReads().stream()
-                        .anyMatch(it -> it.value() != Transaction.NOTHING);
+        readAny |= transaction.externalReads().stream().anyMatch(it -> it.value() != Transaction.NOTHING);
     }
 
     @Override
@@ -69,19 +67,15 @@ final class TxnWorkload implements Workload {
             undecided = undecided.isPresent() ? undecided : found;
         }
         if (undecided.isEmpty() && !readAny) {
-            return Conclusion.unknown(
-                    "No transaction read what another one wrote, so there's too little to check.");
+            return Conclusion.unknown("No transaction read what another one wrote, so there's too little to check.");
         }
-        return undecided.orElseGet(() ->
-                Conclusion.valid(
-                        switch (model) {
-                            case READ_UNCOMMITTED -> "The answers show no dirty write (G0).";
-                            case READ_COMMITTED ->
-                                    "The answers show no dirty write (G0) and no dirty read (G1a, G1b, G1c).";
-                            case SERIALIZABLE ->
-                                    "One order of the transactions explains all answers.";
-                            case STRICT_SERIALIZABLE ->
-                                    "One order of the transactions explains all answers, and agrees with real time.";
-                        }));
+        return undecided.orElseGet(() -> Conclusion.valid(
+                switch (model) {
+                    case READ_UNCOMMITTED -> "The answers show no dirty write (G0).";
+                    case READ_COMMITTED -> "The answers show no dirty write (G0) and no dirty read (G1a, G1b, G1c).";
+                    case SERIALIZABLE -> "One order of the transactions explains all answers.";
+                    case STRICT_SERIALIZABLE ->
+                        "One order of the transactions explains all answers, and agrees with real time.";
+                }));
     }
 }

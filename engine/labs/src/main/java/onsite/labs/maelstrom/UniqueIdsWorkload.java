@@ -26,26 +26,23 @@ final class UniqueIdsWorkload implements Workload {
             return;
         }
         String id = Bodies.canonical(exchange.field("id"));
-        Issued earlier =
-                issued.put(
-                        UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)),
-                        new Issued(exchange.node(), exchange.line()));
+        Issued earlier = issued.put(
+                UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)),
+                new Issued(exchange.node(), exchange.line()));
         if (earlier != null) {
             String who = earlier.node().equals(exchange.node()) ? "it" : earlier.node();
-            throw new RunStopped(
-                    Conclusion.invalid(
-                            "%s handed out the ID %s, which %s had handed out before."
-                                    .formatted(exchange.node(), Bodies.shown(id), who),
-                            earlier.line(),
-                            exchange.line()));
+            throw new RunStopped(Conclusion.invalid(
+                    "%s handed out the ID %s, which %s had handed out before."
+                            .formatted(exchange.node(), Bodies.shown(id), who),
+                    earlier.line(),
+                    exchange.line()));
         }
     }
 
     @Override
     public Conclusion check(List<Exchange> finalReads, Budget budget) {
         return issued.size() < 2
-                ? Conclusion.unknown(
-                        "It takes two IDs to compare them. Raise --rate or --time-limit.")
+                ? Conclusion.unknown("It takes two IDs to compare them. Raise --rate or --time-limit.")
                 : Conclusion.valid("All %d IDs were different.".formatted(issued.size()));
     }
 }

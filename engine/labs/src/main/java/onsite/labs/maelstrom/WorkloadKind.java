@@ -18,8 +18,7 @@ public enum WorkloadKind {
         return switch (this) {
             case ECHO -> new EchoWorkload();
             case UNIQUE_IDS -> new UniqueIdsWorkload();
-            case BROADCAST ->
-                    SetWorkload.broadcast(settings.topology().of(settings.nodes()), random);
+            case BROADCAST -> SetWorkload.broadcast(settings.topology().of(settings.nodes()), random);
             case G_SET -> SetWorkload.growOnly(random);
             case G_COUNTER -> new CounterWorkload(0, random);
             case PN_COUNTER -> new CounterWorkload(-CounterWorkload.DELTA_MAX, random);

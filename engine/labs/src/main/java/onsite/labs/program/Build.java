@@ -27,24 +27,20 @@ final class Build {
 
     private static final String JAVA_IMPORTS =
             "import java.util.*; import java.util.function.*; import java.util.stream.*; ";
-    private static final Pattern PACKAGE =
-            Pattern.compile("(?m)^[ \\t]*package[ \\t]+[\\w.]+[ \\t]*;?");
-    private static final Pattern GO_GLOBALS =
-            Pattern.compile("(?ms)^var\\s*\\((.*?)^\\)|^var[ \\t]+([^\\n]*)");
-    private static final Pattern GO_NAMES =
-            Pattern.compile("(?m)^(?:\\t| {4})?(\\w+(?:, *\\w+)*)(?==|[ \\t]+[^\\s:])");
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^[ \\t]*package[ \\t]+[\\w.]+[ \\t]*;?");
+    private static final Pattern GO_GLOBALS = Pattern.compile("(?ms)^var\\s*\\((.*?)^\\)|^var[ \\t]+([^\\n]*)");
+    private static final Pattern GO_NAMES = Pattern.compile("(?m)^(?:\\t| {4})?(\\w+(?:, *\\w+)*)(?==|[ \\t]+[^\\s:])");
 
     private Build() {}
 
     /// The receiver closes it.
     ///
     /// @throws IOException if the language isn't installed, or our own machinery failed
-    static StandardProgram of(Workplace place, Source source)
-            throws IOException, InterruptedException, Rejected {
+    static StandardProgram of(Workplace place, Source source) throws IOException, InterruptedException, Rejected {
         StandardLanguage language = place.languages().of(source.language());
         if (language.missing().isPresent()) {
-            throw new IOException(
-                    source.language().label() + " is missing: " + language.missing().get());
+            throw new IOException(source.language().label() + " is missing: "
+                    + language.missing().get());
         }
         Optional<CompilerMessage> real = RealWorld.firstUse(source);
         if (real.isPresent()) {
@@ -80,8 +76,7 @@ final class Build {
 
     private static void copy(SortedMap<String, String> files, String... names) throws IOException {
         for (String name : names) {
-            try (InputStream in =
-                    Objects.requireNonNull(Build.class.getResourceAsStream(name), name)) {
+            try (InputStream in = Objects.requireNonNull(Build.class.getResourceAsStream(name), name)) {
                 files.put(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }
         }
@@ -114,37 +109,28 @@ final class Build {
     }
 
     private static Rejected rejected(Source source, List<CompilerMessage> messages) {
-        int added =
-                switch (source.language()) {
-                    case JAVA -> JAVA_IMPORTS.length();
-                    case GO -> "package main; ".length();
-                    case PYTHON -> 0;
-                };
-        List<CompilerMessage> own =
-                messages.stream()
-                        .filter(it -> it.file().endsWith(source.file()))
-                        .map(it ->
-                                new CompilerMessage(
-                                        source.file(),
-                                        it.line(),
-                                        Math.max(0, it.column() - (it.line() == 1 ? added : 0)),
-                                        it.error(),
-                                        it.message()))
-                        .toList();
+        int added = switch (source.language()) {
+            case JAVA -> JAVA_IMPORTS.length();
+            case GO -> "package main; ".length();
+            case PYTHON -> 0;
+        };
+        List<CompilerMessage> own = messages.stream()
+                .filter(it -> it.file().endsWith(source.file()))
+                .map(it -> new CompilerMessage(
+                        source.file(),
+                        it.line(),
+                        Math.max(0, it.column() - (it.line() == 1 ? added : 0)),
+                        it.error(),
+                        it.message()))
+                .toList();
         if (!own.isEmpty()) {
             return new Rejected(own);
         }
         String first = messages.getFirst().message();
         if (source.language() == Language.GO && first.contains("New" + source.type())) {
-            return new Rejected(
-                    source,
-                    0,
-                    "Onsite needs func New%s(world *World) *%<s.".formatted(source.type()));
+            return new Rejected(source, 0, "Onsite needs func New%s(world *World) *%<s.".formatted(source.type()));
         }
-        return new Rejected(
-                source,
-                0,
-                "Leave out your own main, World and Disk, because Onsite has them: " + first);
+        return new Rejected(source, 0, "Leave out your own main, World and Disk, because Onsite has them: " + first);
     }
 
     /// Python has to order its sets in the same way every time. Java's second compiler costs more
@@ -153,9 +139,7 @@ final class Build {
         var command = new ArrayList<>(program.command());
         var environment = new HashMap<>(program.environment());
         switch (source.language()) {
-            case JAVA ->
-                    command.addAll(
-                            command.indexOf("-cp"), List.of("-XX:TieredStopAtLevel=1", "-Xss8m"));
+            case JAVA -> command.addAll(command.indexOf("-cp"), List.of("-XX:TieredStopAtLevel=1", "-Xss8m"));
             case PYTHON -> {
                 command.remove("-E");
                 environment.put("PYTHONHASHSEED", "0");

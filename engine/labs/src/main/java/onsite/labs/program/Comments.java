@@ -7,21 +7,19 @@ import onsite.exercise.Language;
 final class Comments {
     private record Kind(String open, String close, boolean escapes) {}
 
-    private static final List<Kind> PYTHON =
-            List.of(
-                    new Kind("#", "\n", false),
-                    new Kind("\"\"\"", "\"\"\"", true),
-                    new Kind("'''", "'''", true),
-                    new Kind("\"", "\"", true),
-                    new Kind("'", "'", true));
-    private static final List<Kind> JAVA_AND_GO =
-            List.of(
-                    new Kind("//", "\n", false),
-                    new Kind("/*", "*/", false),
-                    new Kind("\"\"\"", "\"\"\"", true),
-                    new Kind("`", "`", false),
-                    new Kind("\"", "\"", true),
-                    new Kind("'", "'", true));
+    private static final List<Kind> PYTHON = List.of(
+            new Kind("#", "\n", false),
+            new Kind("\"\"\"", "\"\"\"", true),
+            new Kind("'''", "'''", true),
+            new Kind("\"", "\"", true),
+            new Kind("'", "'", true));
+    private static final List<Kind> JAVA_AND_GO = List.of(
+            new Kind("//", "\n", false),
+            new Kind("/*", "*/", false),
+            new Kind("\"\"\"", "\"\"\"", true),
+            new Kind("`", "`", false),
+            new Kind("\"", "\"", true),
+            new Kind("'", "'", true));
 
     private Comments() {}
 

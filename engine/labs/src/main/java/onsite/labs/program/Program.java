@@ -41,13 +41,11 @@ public final class Program implements AutoCloseable {
 
     /// For one call of each run. The drivers notice most endless loops sooner, and know the line.
     private static final Allowance ALLOWANCE =
-            new Allowance(
-                    Duration.ofSeconds(4), Duration.ofSeconds(8), Build.MEMORY_BYTES, 16 << 20, 4);
+            new Allowance(Duration.ofSeconds(4), Duration.ofSeconds(8), Build.MEMORY_BYTES, 16 << 20, 4);
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
-    private static final Map<String, Action.Kind> KINDS =
-            Stream.of(Action.Kind.values())
-                    .collect(Collectors.toMap(it -> it.name().toLowerCase(Locale.ROOT), it -> it));
+    private static final Map<String, Action.Kind> KINDS = Stream.of(Action.Kind.values())
+            .collect(Collectors.toMap(it -> it.name().toLowerCase(Locale.ROOT), it -> it));
 
     /// A call didn't end, and neither did the other runs that were being played.
     public static final class Halted extends Exception {
@@ -81,8 +79,7 @@ public final class Program implements AutoCloseable {
     }
 
     /// @throws IOException if the language isn't installed, or our own machinery failed
-    public static Program of(Workplace place, Source source)
-            throws IOException, InterruptedException, Rejected {
+    public static Program of(Workplace place, Source source) throws IOException, InterruptedException, Rejected {
         return new Program(place, source, Build.of(place, source));
     }
 
@@ -92,8 +89,7 @@ public final class Program implements AutoCloseable {
     }
 
     public Duration cpu() {
-        return Duration.ofNanos(
-                earlierCpuNanos + (process == null ? 0 : process.program.cpuNanos()));
+        return Duration.ofNanos(earlierCpuNanos + (process == null ? 0 : process.program.cpuNanos()));
     }
 
     /// Plays runs to their ends. They take turns, so they may end in another order.
@@ -149,9 +145,7 @@ public final class Program implements AutoCloseable {
             running.program.renew();
         }
         try {
-            running.program
-                    .input()
-                    .write(batch.append('\n').toString().getBytes(StandardCharsets.UTF_8));
+            running.program.input().write(batch.append('\n').toString().getBytes(StandardCharsets.UTF_8));
             running.program.input().flush();
             for (Run run : asked) {
                 run.did(actions(running.lines, run));
@@ -171,10 +165,7 @@ public final class Program implements AutoCloseable {
         for (String line = lines.next(); !line.isEmpty(); line = lines.next()) {
             String[] fields = line.split("\t", -1);
             Action.Kind kind = KINDS.get(fields[0]);
-            boolean numbered =
-                    kind == Action.Kind.AFTER
-                            || kind == Action.Kind.FAIL
-                            || kind == Action.Kind.READ;
+            boolean numbered = kind == Action.Kind.AFTER || kind == Action.Kind.FAIL || kind == Action.Kind.READ;
             if (kind != null
                     && fields.length == 4
                     && actions.size() < ACTIONS_MAX
@@ -198,8 +189,7 @@ public final class Program implements AutoCloseable {
 
     private static boolean isNumber(String text, Action.Kind kind) {
         int digitsMax = kind == Action.Kind.READ ? 9 : 6;
-        return NUMBER.matcher(text).matches()
-                && (kind == Action.Kind.AFTER || text.length() <= digitsMax);
+        return NUMBER.matcher(text).matches() && (kind == Action.Kind.AFTER || text.length() <= digitsMax);
     }
 
     private Rejected shared(String variable) {
@@ -225,10 +215,7 @@ public final class Program implements AutoCloseable {
             case MEMORY -> "runs out of memory in";
             case OUTPUT -> "prints without end in";
             case CPU, WALL -> "doesn't return from";
-            default ->
-                    errors.contains("stack overflow")
-                            ? "recurses without end in"
-                            : "ends the whole program in";
+            default -> errors.contains("stack overflow") ? "recurses without end in" : "ends the whole program in";
         };
     }
 
@@ -241,8 +228,7 @@ public final class Program implements AutoCloseable {
             stop();
         }
         Job job = place.runner().job();
-        RunningProgram program =
-                job.start(new Launch(built, List.of(), List.of(), Optional.empty(), ALLOWANCE));
+        RunningProgram program = job.start(new Launch(built, List.of(), List.of(), Optional.empty(), ALLOWANCE));
         var started = new Driver(job, program, new Lines(program.output()));
         process = started;
         String[] first;
@@ -251,14 +237,10 @@ public final class Program implements AutoCloseable {
                 first = started.lines.next().split("\t", -1); // global variables may print
             } while (!first[0].equals("ready") && !first[0].equals("refused"));
         } catch (IOException _) {
-            throw new Rejected(
-                    source,
-                    0,
-                    "Your code " + how(started) + " what it does before the first constructor.");
+            throw new Rejected(source, 0, "Your code " + how(started) + " what it does before the first constructor.");
         }
         if (first.length == 3 && first[1].matches("\\d{1,6}")) {
-            throw new Rejected(
-                    source, Integer.parseInt(first[1]), String.valueOf(Values.parse(first[2])));
+            throw new Rejected(source, Integer.parseInt(first[1]), String.valueOf(Values.parse(first[2])));
         }
         return started;
     }

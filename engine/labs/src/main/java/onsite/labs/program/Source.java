@@ -19,10 +19,9 @@ public record Source(Language language, String type, String text, Optional<Strin
 
     /// Such as `LikeCounter.java` or `like_counter.py`.
     public static String file(String type, Language language) {
-        String name =
-                language == Language.JAVA
-                        ? type
-                        : type.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+        String name = language == Language.JAVA
+                ? type
+                : type.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
         return name + "." + language.extension();
     }
 

@@ -38,9 +38,7 @@ final class Amplification {
     private Amplification() {}
 
     private static Real real() {
-        try (InputStream in =
-                Objects.requireNonNull(
-                        Amplification.class.getResourceAsStream("amplification.json"))) {
+        try (InputStream in = Objects.requireNonNull(Amplification.class.getResourceAsStream("amplification.json"))) {
             return Values.read(new String(in.readAllBytes(), StandardCharsets.UTF_8), Real.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -60,16 +58,12 @@ final class Amplification {
     }
 
     static Measurement ofWrites(Story story) {
-        long given =
-                story.requests().stream()
-                        .filter(StoreRules::writes)
-                        .mapToLong(StoreCosts::size)
-                        .sum();
+        long given = story.requests().stream()
+                .filter(StoreRules::writes)
+                .mapToLong(StoreCosts::size)
+                .sum();
         return new Measurement(
-                "Write amplification",
-                "×",
-                story,
-                run -> (double) new StoreCosts(run).written() / given);
+                "Write amplification", "×", story, run -> (double) new StoreCosts(run).written() / given);
     }
 
     private static double read(Run run) {
@@ -93,10 +87,7 @@ final class Amplification {
                 keys.add(PREFIX + numbers.digits(KEY_DIGITS));
             }
             story.next(1, 25);
-            story.ask(
-                    "put",
-                    keys.get(i < KEYS ? i : numbers.below(KEYS)),
-                    numbers.digits(VALUE_DIGITS));
+            story.ask("put", keys.get(i < KEYS ? i : numbers.below(KEYS)), numbers.digits(VALUE_DIGITS));
         }
         story.rest();
         for (int i = 0; i < 100; i++) {

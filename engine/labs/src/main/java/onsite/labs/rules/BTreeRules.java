@@ -48,9 +48,7 @@ record BTreeRules(int stage) implements StoreRules {
                 costs.requestReads(10_000, 20_000),
                 costs.writes(8_000, 20_000),
                 costs.files(4),
-                stage == 1 || mostGaps(costs.run()) > GAPS_MAX
-                        ? Optional.empty()
-                        : costs.spaceByKeys(500, 40_000));
+                stage == 1 || mostGaps(costs.run()) > GAPS_MAX ? Optional.empty() : costs.spaceByKeys(500, 40_000));
     }
 
     /// How many stretches of removed keys have been between the others at once.
@@ -64,8 +62,7 @@ record BTreeRules(int stage) implements StoreRules {
                 boolean before = isPresent(present.lowerEntry(key));
                 boolean after = isPresent(present.higherEntry(key));
                 Boolean old = present.put(key, each.is("put"));
-                stretches -=
-                        old == null ? beginnings(before, after) : beginnings(before, old, after);
+                stretches -= old == null ? beginnings(before, after) : beginnings(before, old, after);
                 stretches += beginnings(before, each.is("put"), after);
                 most = Math.max(most, stretches - 1);
             }
@@ -79,10 +76,9 @@ record BTreeRules(int stage) implements StoreRules {
 
     /// How many of these neighbors are present, and follow one that isn't.
     private static int beginnings(boolean... present) {
-        return (int)
-                IntStream.range(1, present.length)
-                        .filter(i -> present[i] && !present[i - 1])
-                        .count();
+        return (int) IntStream.range(1, present.length)
+                .filter(i -> present[i] && !present[i - 1])
+                .count();
     }
 
     @Override

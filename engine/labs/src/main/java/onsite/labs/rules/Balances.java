@@ -69,25 +69,21 @@ final class Balances {
                 run.answers().stream().filter(it -> it.is(Transfer.METHOD)).toList();
         return run.answers().stream()
                 .filter(it -> it.is(METHOD) && it.isOk())
-                .flatMap(read ->
-                        impossible(read, transfers).map(it -> Mistake.in(read, it)).stream())
+                .flatMap(read -> impossible(read, transfers).map(it -> Mistake.in(read, it)).stream())
                 .findFirst();
     }
 
     private static Optional<String> impossible(Answer read, List<Answer> transfers) {
         String bank = read.server();
         if (!(read.result() instanceof Long balance)) {
-            return Optional.of(
-                    "%s returns %s as its balance.".formatted(bank, Values.text(read.result())));
+            return Optional.of("%s returns %s as its balance.".formatted(bank, Values.text(read.result())));
         }
         if (balance < 0) {
             return Optional.of("%s is overdrawn: its balance is %d.".formatted(bank, balance));
         }
-        List<Answer> earlier =
-                transfers.stream()
-                        .filter(it ->
-                                !read.before(it) && Transfer.of(it.request()).change(bank) != 0)
-                        .toList();
+        List<Answer> earlier = transfers.stream()
+                .filter(it -> !read.before(it) && Transfer.of(it.request()).change(bank) != 0)
+                .toList();
         SortedSet<Long> possible = possible(read, earlier);
         if (possible.contains(balance)) {
             return Optional.empty();
@@ -95,23 +91,19 @@ final class Balances {
         for (Answer each : earlier) {
             Transfer transfer = Transfer.of(each.request());
             // With two equal amounts, the other transfer may have happened twice instead.
-            boolean unique =
-                    earlier.stream()
-                                    .filter(it ->
-                                            Transfer.of(it.request()).amount() == transfer.amount())
-                                    .count()
-                            == 1;
+            boolean unique = earlier.stream()
+                            .filter(it -> Transfer.of(it.request()).amount() == transfer.amount())
+                            .count()
+                    == 1;
             if (isRefused(each) && unique && possible.contains(balance - transfer.change(bank))) {
-                return Optional.of(
-                        "%s refuses the transfer of %d, but it shows in the balance of %s."
-                                .formatted(each.server(), transfer.amount(), bank));
+                return Optional.of("%s refuses the transfer of %d, but it shows in the balance of %s."
+                        .formatted(each.server(), transfer.amount(), bank));
             }
         }
         List<String> right = possible.tailSet(0L).stream().map(String::valueOf).toList();
-        String reason =
-                right.isEmpty() || right.size() > 3
-                        ? "which the transfers don't add up to"
-                        : "but it has to be " + String.join(" or ", right);
+        String reason = right.isEmpty() || right.size() > 3
+                ? "which the transfers don't add up to"
+                : "but it has to be " + String.join(" or ", right);
         return Optional.of("%s returns a balance of %d, %s.".formatted(bank, balance, reason));
     }
 
@@ -154,13 +146,10 @@ final class Balances {
                 yield Optional.empty();
             }
             case Result.Violation(String _, List<Operation> proof) ->
-                    Optional.of(
-                            explained(
-                                    proof.stream()
-                                            .map(it ->
-                                                    Objects.requireNonNull(byStart.get(it.call())))
-                                            .sorted(Comparator.comparingInt(Answer::endPosition))
-                                            .toList()));
+                Optional.of(explained(proof.stream()
+                        .map(it -> Objects.requireNonNull(byStart.get(it.call())))
+                        .sorted(Comparator.comparingInt(Answer::endPosition))
+                        .toList()));
         };
     }
 
@@ -172,9 +161,7 @@ final class Balances {
                 argument,
                 answer.is(METHOD) ? answer.result() : null,
                 answer.startPosition(),
-                answer.outcome() == Answer.Outcome.UNKNOWN
-                        ? Operation.NEVER
-                        : answer.endPosition());
+                answer.outcome() == Answer.Outcome.UNKNOWN ? Operation.NEVER : answer.endPosition());
     }
 
     /// @param proof has no balance and no refusal that it could do without
@@ -185,8 +172,7 @@ final class Balances {
             return Mistake.in(
                     bounced.get(),
                     "%s has enough money and nothing is in the way, but %s refuses the transfer of %d."
-                            .formatted(
-                                    transfer.source(), bounced.get().server(), transfer.amount()));
+                            .formatted(transfer.source(), bounced.get().server(), transfer.amount()));
         }
         List<Answer> reads = proof.stream().filter(it -> it.is(METHOD)).toList();
         if (reads.isEmpty()) {
@@ -195,8 +181,10 @@ final class Balances {
                     "Your banks confirm a transfer although the source doesn't have the money.");
         }
         if (reads.size() == 2 && proof.size() == 3) {
-            Answer transfer =
-                    proof.stream().filter(it -> it.is(Transfer.METHOD)).findAny().orElseThrow();
+            Answer transfer = proof.stream()
+                    .filter(it -> it.is(Transfer.METHOD))
+                    .findAny()
+                    .orElseThrow();
             return Mistake.in(
                     reads,
                     "%s shows the transfer of %d, but afterward, %s has its old balance."
@@ -205,11 +193,10 @@ final class Balances {
                                     Transfer.of(transfer.request()).amount(),
                                     reads.getLast().server()));
         }
-        List<String> seen = reads.stream().map(it -> it.result() + " at " + it.server()).toList();
+        List<String> seen =
+                reads.stream().map(it -> it.result() + " at " + it.server()).toList();
         return Mistake.in(
-                reads,
-                "No order of the transfers explains a balance of %s."
-                        .formatted(String.join(" and ", seen)));
+                reads, "No order of the transfers explains a balance of %s.".formatted(String.join(" and ", seen)));
     }
 
     private static boolean isRefused(Answer answer) {

@@ -85,21 +85,16 @@ record BookATripRules(int stage) implements Rules {
             return Optional.empty(); // a shorter story has lost the request that ends the failures
         }
         int settled = run.calmSince() + recovery();
-        Map<String, List<Answer>> trips =
-                run.answers().stream()
-                        .filter(it -> it.is(Trip.BOOK))
-                        .collect(
-                                Collectors.groupingBy(
-                                        it -> String.valueOf(it.request().arguments().getFirst()),
-                                        LinkedHashMap::new,
-                                        Collectors.toList()));
+        Map<String, List<Answer>> trips = run.answers().stream()
+                .filter(it -> it.is(Trip.BOOK))
+                .collect(Collectors.groupingBy(
+                        it -> String.valueOf(it.request().arguments().getFirst()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         return unwanted(run, trips.keySet())
-                .or(() ->
-                        trips.entrySet().stream()
-                                .flatMap(it ->
-                                        new Trip(run, it.getKey(), it.getValue(), settled)
-                                                .wrong().stream())
-                                .findFirst())
+                .or(() -> trips.entrySet().stream()
+                        .flatMap(it -> new Trip(run, it.getKey(), it.getValue(), settled).wrong().stream())
+                        .findFirst())
                 .or(() -> restless(run, settled));
     }
 
@@ -108,28 +103,24 @@ record BookATripRules(int stage) implements Rules {
                 .flatMap(it -> vendor(run, it).orders().stream())
                 .filter(it -> !trips.contains(it.trip()))
                 .findFirst()
-                .map(it ->
-                        Mistake.at(
-                                it.at(),
-                                "n1 orders for the trip %s, which no customer asked for."
-                                        .formatted(Values.text(it.trip()))));
+                .map(it -> Mistake.at(
+                        it.at(),
+                        "n1 orders for the trip %s, which no customer asked for.".formatted(Values.text(it.trip()))));
     }
 
     private static Optional<Mistake> restless(Run run, int settled) {
-        int until =
-                run.answers().stream()
-                        .filter(Answer::last)
-                        .mapToInt(Answer::start)
-                        .min()
-                        .orElse(settled);
+        int until = run.answers().stream()
+                .filter(Answer::last)
+                .mapToInt(Answer::start)
+                .min()
+                .orElse(settled);
         for (String name : Vendor.NAMES) {
             for (Vendor.Contact each : vendor(run, name).contacts()) {
                 if (each.at() > settled + Network.MILLISECONDS && each.at() < until) {
-                    return Optional.of(
-                            Mistake.at(
-                                    each.at(),
-                                    "Everything has worked for 5 seconds, but n1 still sends “%s” to %s."
-                                            .formatted(each.method(), name)));
+                    return Optional.of(Mistake.at(
+                            each.at(),
+                            "Everything has worked for 5 seconds, but n1 still sends “%s” to %s."
+                                    .formatted(each.method(), name)));
                 }
             }
         }
@@ -144,29 +135,20 @@ record BookATripRules(int stage) implements Rules {
     public List<Measurement> measurements() {
         Request rome = Request.of(10, 1, TripStory.AGENCY, Trip.BOOK, "Rome");
         var plain = new Story(1, 1, List.of(rome), List.of(), List.of());
-        var all =
-                new ArrayList<>(
-                        List.of(
-                                Measurements.messagesPerRequest(plain),
-                                Measurements.responseTime(plain)));
+        var all = new ArrayList<>(List.of(Measurements.messagesPerRequest(plain), Measurements.responseTime(plain)));
         if (stage > 1) {
             // The charge goes through, but for 5 seconds, no response gets back. It takes a request
             // to keep the fault going for that long.
             Request end = Request.of(5_000, 2, Vendor.CARD, Vendor.REJECT, "Oslo");
             Fault outage = Fault.of(Kind.LOST, 1, end.at(), 0, Vendor.CARD, TripStory.AGENCY);
             Story story = plain.with(List.of(rome, end), List.of(outage));
-            all.add(
-                    new Measurement(
-                            "Messages if the card service is silent for 5 seconds",
-                            "",
-                            story,
-                            run -> run.network().messages()));
-            all.add(
-                    new Measurement(
-                            "Time to clean up afterward",
-                            "ms",
-                            story,
-                            run -> Math.max(0, lastContact(run) - end.at())));
+            all.add(new Measurement(
+                    "Messages if the card service is silent for 5 seconds",
+                    "",
+                    story,
+                    run -> run.network().messages()));
+            all.add(new Measurement(
+                    "Time to clean up afterward", "ms", story, run -> Math.max(0, lastContact(run) - end.at())));
         }
         return all;
     }

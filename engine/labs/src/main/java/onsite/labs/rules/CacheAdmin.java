@@ -37,8 +37,7 @@ final class CacheAdmin implements Service {
     /// @param members the servers of the cache, the newest last
     /// @param afterJoin whether that one joined [#MOVE] milliseconds before
     /// @param keys of the servers that have responded
-    record Inventory(
-            int at, List<String> members, boolean afterJoin, Map<String, Set<String>> keys) {}
+    record Inventory(int at, List<String> members, boolean afterJoin, Map<String, Set<String>> keys) {}
 
     private final Map<String, String> loaded = new LinkedHashMap<>();
     private final List<Inventory> inventories = new ArrayList<>();
@@ -94,17 +93,14 @@ final class CacheAdmin implements Service {
     }
 
     private void inspect(Turn turn, boolean afterJoin) {
-        inventories.add(
-                new Inventory(turn.now(), Story.names(members), afterJoin, new TreeMap<>()));
+        inventories.add(new Inventory(turn.now(), Story.names(members), afterJoin, new TreeMap<>()));
         servers.forEach(server -> turn.send(server, "listKeys"));
     }
 
     private void note(Turn turn) {
-        if (!(turn.value(1) instanceof List<?> list)
-                || !list.stream().allMatch(String.class::isInstance)) {
+        if (!(turn.value(1) instanceof List<?> list) || !list.stream().allMatch(String.class::isInstance)) {
             throw new Misuse(
-                    "%s sends admin %s instead of a list of keys"
-                            .formatted(turn.text(0), Values.text(turn.value(1))));
+                    "%s sends admin %s instead of a list of keys".formatted(turn.text(0), Values.text(turn.value(1))));
         }
         if (inventories.isEmpty()) {
             return;

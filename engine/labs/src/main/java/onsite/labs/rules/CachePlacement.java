@@ -25,24 +25,21 @@ record CachePlacement(Run run, CacheAdmin admin) {
         List<Inventory> all = admin.inventories();
         for (int i = 0; i < all.size(); i++) {
             Inventory now = all.get(i);
-            Optional<String> silent =
-                    run.servers().stream().filter(it -> !now.keys().containsKey(it)).findFirst();
+            Optional<String> silent = run.servers().stream()
+                    .filter(it -> !now.keys().containsKey(it))
+                    .findFirst();
             if (silent.isPresent()) {
                 return Optional.of(
-                        Mistake.at(
-                                now.at() + Hiccups.LENGTH,
-                                silent.get() + " doesn't tell admin which keys it has."));
+                        Mistake.at(now.at() + Hiccups.LENGTH, silent.get() + " doesn't tell admin which keys it has."));
             }
             Inventory before = all.get(Math.max(0, i - 1));
-            String when =
-                    now.afterJoin()
-                            ? "Three seconds after %s joined, ".formatted(now.members().getLast())
-                            : "";
-            Optional<String> wrong =
-                    misplaced(now)
-                            .map(it -> when + it)
-                            .or(() -> restless(before, now))
-                            .or(() -> uneven(now));
+            String when = now.afterJoin()
+                    ? "Three seconds after %s joined, ".formatted(now.members().getLast())
+                    : "";
+            Optional<String> wrong = misplaced(now)
+                    .map(it -> when + it)
+                    .or(() -> restless(before, now))
+                    .or(() -> uneven(now));
             if (wrong.isPresent()) {
                 return Optional.of(Mistake.at(now.at() + 2 * Network.MILLISECONDS, wrong.get()));
             }
@@ -52,26 +49,21 @@ record CachePlacement(Run run, CacheAdmin admin) {
 
     /// Each key that has been stored is on one server of the cache.
     private Optional<String> misplaced(Inventory inventory) {
-        Stream<String> confirmed =
-                run.answers().stream()
-                        .filter(it ->
-                                it.is(GrowingCacheStories.PUT)
-                                        && it.isOk()
-                                        && it.end() < inventory.at())
-                        .map(CacheResponses::key);
+        Stream<String> confirmed = run.answers().stream()
+                .filter(it -> it.is(GrowingCacheStories.PUT) && it.isOk() && it.end() < inventory.at())
+                .map(CacheResponses::key);
         for (String key : Stream.concat(confirmed, admin.loaded().stream()).toList()) {
-            List<String> holders =
-                    run.servers().stream().filter(it -> keys(inventory, it).contains(key)).toList();
+            List<String> holders = run.servers().stream()
+                    .filter(it -> keys(inventory, it).contains(key))
+                    .toList();
             if (holders.isEmpty()) {
                 return Optional.of(key + " isn't on any server.");
             }
             if (holders.size() > 1) {
-                return Optional.of(
-                        "%s is on both %s and %s.".formatted(key, holders.get(0), holders.get(1)));
+                return Optional.of("%s is on both %s and %s.".formatted(key, holders.get(0), holders.get(1)));
             }
             if (!inventory.members().contains(holders.getFirst())) {
-                return Optional.of(
-                        "%s is on %s, which hasn't joined yet.".formatted(key, holders.getFirst()));
+                return Optional.of("%s is on %s, which hasn't joined yet.".formatted(key, holders.getFirst()));
             }
         }
         return Optional.empty();
@@ -83,9 +75,8 @@ record CachePlacement(Run run, CacheAdmin admin) {
         }
         long moved = moved(before, now);
         return moved > most(now)
-                ? Optional.of(
-                        "When %s joins, %d of 1,000 keys move. At most %d may."
-                                .formatted(now.members().getLast(), moved, most(now)))
+                ? Optional.of("When %s joins, %d of 1,000 keys move. At most %d may."
+                        .formatted(now.members().getLast(), moved, most(now)))
                 : Optional.empty();
     }
 
@@ -96,17 +87,10 @@ record CachePlacement(Run run, CacheAdmin admin) {
         int servers = inventory.members().size();
         int fewest = Math.ceilDiv(MANY_KEYS, 2 * servers);
         return inventory.members().stream()
-                .filter(it ->
-                        share(inventory, it) < fewest || share(inventory, it) > most(inventory))
+                .filter(it -> share(inventory, it) < fewest || share(inventory, it) > most(inventory))
                 .findFirst()
-                .map(it ->
-                        "%s has %d of the 1,000 keys. With %d servers, it should have %d to %d."
-                                .formatted(
-                                        it,
-                                        share(inventory, it),
-                                        servers,
-                                        fewest,
-                                        most(inventory)));
+                .map(it -> "%s has %d of the 1,000 keys. With %d servers, it should have %d to %d."
+                        .formatted(it, share(inventory, it), servers, fewest, most(inventory)));
     }
 
     /// One and a half times the average.

@@ -27,11 +27,9 @@ record CacheResponses(List<Answer> answers, Set<String> loaded) {
         String server = answer.server();
         if (!answer.isOk()) {
             String method = answer.request().method();
-            String sentence =
-                    answer.outcome() == Answer.Outcome.REFUSED
-                            ? "%s refuses a %s of %s.".formatted(server, method, key)
-                            : "%s doesn't respond to a %s of %s within two seconds."
-                                    .formatted(server, method, key);
+            String sentence = answer.outcome() == Answer.Outcome.REFUSED
+                    ? "%s refuses a %s of %s.".formatted(server, method, key)
+                    : "%s doesn't respond to a %s of %s within two seconds.".formatted(server, method, key);
             return Optional.of(Mistake.in(answer, sentence));
         }
         if (answer.is(PUT)) {
@@ -41,44 +39,34 @@ record CacheResponses(List<Answer> answers, Set<String> loaded) {
         Object found = value(answer);
         if (found.equals("") && loaded.contains(key)) {
             return Optional.of(
-                    Mistake.in(
-                            answer,
-                            "%s was loaded into the cache, but %s doesn't find it."
-                                    .formatted(key, server)));
+                    Mistake.in(answer, "%s was loaded into the cache, but %s doesn't find it.".formatted(key, server)));
         }
-        Optional<Answer> source =
-                same.stream().filter(it -> it.is(PUT) && value(it).equals(found)).findFirst();
+        Optional<Answer> source = same.stream()
+                .filter(it -> it.is(PUT) && value(it).equals(found))
+                .findFirst();
         if (source.isEmpty() && !found.equals(loaded.contains(key) ? CacheAdmin.FIRST_VALUE : "")) {
-            return Optional.of(
-                    Mistake.in(
-                            answer,
-                            "%s returns %s for %s, but nobody stored that."
-                                    .formatted(server, Values.text(found), key)));
+            return Optional.of(Mistake.in(
+                    answer,
+                    "%s returns %s for %s, but nobody stored that.".formatted(server, Values.text(found), key)));
         }
-        List<Answer> earlier =
-                same.stream().filter(it -> it.isOk() && it.before(answer)).toList().reversed();
+        List<Answer> earlier = same.stream()
+                .filter(it -> it.isOk() && it.before(answer))
+                .toList()
+                .reversed();
         return stale(answer, source, earlier).or(() -> backward(answer, earlier));
     }
 
     /// @param source the put whose value the get returns; empty if it returns what was there at
     ///   first
-    private static Optional<Mistake> stale(
-            Answer get, Optional<Answer> source, List<Answer> earlier) {
-        String does =
-                value(get).equals("") ? "doesn't find the key" : "returns the older " + text(get);
+    private static Optional<Mistake> stale(Answer get, Optional<Answer> source, List<Answer> earlier) {
+        String does = value(get).equals("") ? "doesn't find the key" : "returns the older " + text(get);
         return earlier.stream()
                 .filter(put -> put.is(PUT) && source.map(it -> it.before(put)).orElse(true))
                 .findFirst()
-                .map(put ->
-                        Mistake.in(
-                                List.of(put, get),
-                                "%s confirmed %s for %s, but then %s %s."
-                                        .formatted(
-                                                put.server(),
-                                                text(put),
-                                                key(get),
-                                                get.server(),
-                                                does)));
+                .map(put -> Mistake.in(
+                        List.of(put, get),
+                        "%s confirmed %s for %s, but then %s %s."
+                                .formatted(put.server(), text(put), key(get), get.server(), does)));
     }
 
     /// A value comes back after another one has replaced it.
@@ -88,16 +76,10 @@ record CacheResponses(List<Answer> answers, Set<String> loaded) {
                 if (first.before(other)
                         && value(first).equals(value(get))
                         && !value(other).equals(value(get))) {
-                    return Optional.of(
-                            Mistake.in(
-                                    List.of(first, other, get),
-                                    "%s changed from %s to %s, but then %s returns %s again."
-                                            .formatted(
-                                                    key(get),
-                                                    text(first),
-                                                    text(other),
-                                                    get.server(),
-                                                    text(get))));
+                    return Optional.of(Mistake.in(
+                            List.of(first, other, get),
+                            "%s changed from %s to %s, but then %s returns %s again."
+                                    .formatted(key(get), text(first), text(other), get.server(), text(get))));
                 }
             }
         }
@@ -110,23 +92,18 @@ record CacheResponses(List<Answer> answers, Set<String> loaded) {
                         run,
                         answers,
                         "kv",
-                        answer ->
-                                answer.is(PUT)
-                                        ? Checks.operation(
-                                                answer, PUT, key(answer), value(answer), null)
-                                        : Checks.operation(
-                                                answer,
-                                                GET,
-                                                key(answer),
-                                                null,
-                                                value(answer).equals(CacheAdmin.FIRST_VALUE)
-                                                        ? ""
-                                                        : value(answer)))
-                .map(it ->
-                        Mistake.in(
-                                it.answers(),
-                                "Clients see the values of %s in an order that one server couldn't produce."
-                                        .formatted(key(it.answers().getLast()))));
+                        answer -> answer.is(PUT)
+                                ? Checks.operation(answer, PUT, key(answer), value(answer), null)
+                                : Checks.operation(
+                                        answer,
+                                        GET,
+                                        key(answer),
+                                        null,
+                                        value(answer).equals(CacheAdmin.FIRST_VALUE) ? "" : value(answer)))
+                .map(it -> Mistake.in(
+                        it.answers(),
+                        "Clients see the values of %s in an order that one server couldn't produce."
+                                .formatted(key(it.answers().getLast()))));
     }
 
     static String key(Answer answer) {

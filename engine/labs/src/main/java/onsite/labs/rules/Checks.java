@@ -34,11 +34,7 @@ final class Checks {
     ///
     /// @param key empty if there's only one object
     static Operation operation(
-            Answer answer,
-            String function,
-            String key,
-            @Nullable Object argument,
-            @Nullable Object result) {
+            Answer answer, String function, String key, @Nullable Object argument, @Nullable Object result) {
         return new Operation(
                 answer.request().client(),
                 function,
@@ -55,8 +51,7 @@ final class Checks {
     /// @param meaning keeps the [position][Answer#startPosition] of the request's start
     static Optional<Mistake> linearizable(
             Run run, List<Answer> answers, String model, Function<Answer, Operation> meaning) {
-        return linearizable(
-                run, answers, Objects.requireNonNull(Model.byName().get(model), model), meaning);
+        return linearizable(run, answers, Objects.requireNonNull(Model.byName().get(model), model), meaning);
     }
 
     static Optional<Mistake> linearizable(
@@ -77,16 +72,12 @@ final class Checks {
                 yield Optional.empty();
             }
             case Result.Violation(String reason, List<Operation> proof) ->
-                    Optional.of(
-                            Mistake.in(
-                                    proof.stream()
-                                            .map(it ->
-                                                    Objects.requireNonNull(byStart.get(it.call())))
-                                            .sorted(
-                                                    Comparator.comparing(Answer::isOk)
-                                                            .thenComparingInt(Answer::endPosition))
-                                            .toList(),
-                                    reason));
+                Optional.of(Mistake.in(
+                        proof.stream()
+                                .map(it -> Objects.requireNonNull(byStart.get(it.call())))
+                                .sorted(Comparator.comparing(Answer::isOk).thenComparingInt(Answer::endPosition))
+                                .toList(),
+                        reason));
         };
     }
 
@@ -104,22 +95,20 @@ final class Checks {
                     troubled.addAll(avoidable(fault, each.server(), run.servers()));
                 }
             }
-            int working = (int) run.servers().stream().filter(it -> !troubled.contains(it)).count();
+            int working = (int)
+                    run.servers().stream().filter(it -> !troubled.contains(it)).count();
             if (!troubled.contains(each.server()) && working >= enough) {
-                String does =
-                        each.outcome() == Answer.Outcome.REFUSED ? "refuses" : "doesn't respond to";
-                String although =
-                        working == run.servers().size()
-                                ? "Everything works"
-                                : enough == 1
-                                        ? each.server() + " is up"
-                                        : working + " of " + run.servers().size() + " servers work";
+                String does = each.outcome() == Answer.Outcome.REFUSED ? "refuses" : "doesn't respond to";
+                String although = working == run.servers().size()
+                        ? "Everything works"
+                        : enough == 1
+                                ? each.server() + " is up"
+                                : working + " of " + run.servers().size() + " servers work";
                 String who = enough == 1 && working < run.servers().size() ? "it" : each.server();
-                return Optional.of(
-                        Mistake.in(
-                                each,
-                                "%s, but %s %s client %d."
-                                        .formatted(although, who, does, each.request().client())));
+                return Optional.of(Mistake.in(
+                        each,
+                        "%s, but %s %s client %d."
+                                .formatted(although, who, does, each.request().client())));
             }
         }
         return Optional.empty();
@@ -128,10 +117,7 @@ final class Checks {
     /// Whether the fault lasted while the client waited, or ended just before.
     static boolean matters(Run run, Fault fault, Answer answer) {
         boolean healed = fault.until() != Fault.FOREVER && answer.last();
-        long over =
-                Math.min(
-                        fault.until(),
-                        fault.until() == Fault.FOREVER ? Fault.FOREVER : run.calmSince());
+        long over = Math.min(fault.until(), fault.until() == Fault.FOREVER ? Fault.FOREVER : run.calmSince());
         long delay = fault.kind() == Fault.Kind.CRASH ? 0 : fault.amount();
         return !healed && fault.at() <= answer.end() && over + delay + AFTERMATH >= answer.start();
     }
@@ -139,14 +125,13 @@ final class Checks {
     /// Without these servers, the fault wouldn't matter.
     private static List<String> avoidable(Fault fault, String asked, List<String> servers) {
         return switch (fault.kind()) {
-            case LOST, LATE, TWICE ->
-                    List.of(fault.servers().get(fault.server().equals(asked) ? 1 : 0));
+            case LOST, LATE, TWICE -> List.of(fault.servers().get(fault.server().equals(asked) ? 1 : 0));
             case CRASH, PAUSE, SLOW_DISK, FULL_DISK -> List.of(fault.server());
             case CUT ->
-                    servers.stream()
-                            .filter(it ->
-                                    fault.servers().contains(it) != fault.servers().contains(asked))
-                            .toList();
+                servers.stream()
+                        .filter(it ->
+                                fault.servers().contains(it) != fault.servers().contains(asked))
+                        .toList();
             case CLOCK, SAME_LUCK, TORN, REORDERED -> List.of();
         };
     }

@@ -14,11 +14,7 @@ import java.util.stream.IntStream;
 /// @param offsets by partition; 0 if it's missing
 /// @param polled who has polled in the current round
 /// @param rounds since the members last changed, up to [#ROUNDS]
-record ConsumerGroup(
-        Map<Integer, Integer> offsets,
-        Map<String, Member> members,
-        Set<String> polled,
-        int rounds) {
+record ConsumerGroup(Map<Integer, Integer> offsets, Map<String, Member> members, Set<String> polled, int rounds) {
     static final ConsumerGroup NEW = new ConsumerGroup(Map.of(), Map.of(), Set.of(), 0);
 
     /// After so many, the shares have to be fair.
@@ -86,15 +82,9 @@ record ConsumerGroup(
                 .filter(it -> owner(it).isEmpty())
                 .mapToObj(it -> "no member owns partition " + it)
                 .findFirst()
-                .or(() ->
-                        Optional.of(
-                                        "%s owns %d partitions, and %s owns %d"
-                                                .formatted(
-                                                        most.getKey(),
-                                                        share(most),
-                                                        least.getKey(),
-                                                        share(least)))
-                                .filter(_ -> share(most) > share(least) + 1));
+                .or(() -> Optional.of("%s owns %d partitions, and %s owns %d"
+                                .formatted(most.getKey(), share(most), least.getKey(), share(least)))
+                        .filter(_ -> share(most) > share(least) + 1));
     }
 
     private static int share(Map.Entry<String, Member> member) {

@@ -34,9 +34,7 @@ record DelayedJobsRules(int stage) implements Rules {
     @Override
     public Optional<Request> completed(Request planned, List<Answer> earlier) {
         return switch (planned.method()) {
-            case CANCEL ->
-                    Optional.of(planned)
-                            .filter(_ -> earlier.stream().anyMatch(it -> confirms(it, planned)));
+            case CANCEL -> Optional.of(planned).filter(_ -> earlier.stream().anyMatch(it -> confirms(it, planned)));
             case FINISH, FAIL -> report(planned, earlier);
             default -> Optional.of(planned);
         };
@@ -56,13 +54,7 @@ record DelayedJobsRules(int stage) implements Rules {
                     && each.result() instanceof String job
                     && !job.isEmpty()) {
                 return Optional.of(
-                        Request.of(
-                                planned.at(),
-                                planned.client(),
-                                planned.server(),
-                                planned.method(),
-                                worker,
-                                job));
+                        Request.of(planned.at(), planned.client(), planned.server(), planned.method(), worker, job));
             }
         }
         return Optional.empty();
@@ -103,9 +95,9 @@ record DelayedJobsRules(int stage) implements Rules {
             case TAKE -> result instanceof String ? "" : "a job's name or \"\"";
             case CANCEL, FINISH, FAIL -> result instanceof Boolean ? "" : "true or false";
             case DEAD_LETTERS ->
-                    result instanceof List<?> all && all.stream().allMatch(String.class::isInstance)
-                            ? ""
-                            : "a list of names";
+                result instanceof List<?> all && all.stream().allMatch(String.class::isInstance)
+                        ? ""
+                        : "a list of names";
             default -> "";
         };
     }
@@ -114,16 +106,13 @@ record DelayedJobsRules(int stage) implements Rules {
     @Override
     public List<Measurement> measurements() {
         int due = 1_010;
-        var requests =
-                new ArrayList<>(
-                        List.of(Request.of(9, 1, Downtime.SERVER, SCHEDULE, "tea", due - 10)));
+        var requests = new ArrayList<>(List.of(Request.of(9, 1, Downtime.SERVER, SCHEDULE, "tea", due - 10)));
         for (int at = due - 100; at < due + 2 * JobQueueModel.SLACK; at += 20) {
             requests.add(Request.of(at, 2, Downtime.SERVER, TAKE, "w1"));
         }
         var story = new Story(1, 1, requests, List.of(), List.of());
         return List.of(
-                new Measurement(
-                        "Time from due to a worker", "ms", story, run -> handedOut(run) - due),
+                new Measurement("Time from due to a worker", "ms", story, run -> handedOut(run) - due),
                 Measurements.responseTime(story));
     }
 

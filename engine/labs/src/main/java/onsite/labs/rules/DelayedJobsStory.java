@@ -30,8 +30,8 @@ final class DelayedJobsStory {
     private static final int RESPONSE = 30;
 
     /// One name is a part of another, for programs that search their files for it.
-    private final List<String> names =
-            new ArrayList<>(IntStream.rangeClosed(1, 40).mapToObj(i -> "mail-" + i).toList());
+    private final List<String> names = new ArrayList<>(
+            IntStream.rangeClosed(1, 40).mapToObj(i -> "mail-" + i).toList());
 
     private final Random random;
     private final int stage;
@@ -60,8 +60,8 @@ final class DelayedJobsStory {
             crash(Mishaps.any(random, requests));
         }
         if (stage == 3 && random.nextInt(3) == 0) {
-            requests.add(
-                    Mishaps.any(random, scheduled).at(Mishaps.any(random, requests).at() + 40));
+            requests.add(Mishaps.any(random, scheduled)
+                    .at(Mishaps.any(random, requests).at() + 40));
         }
         drain();
         requests.sort(Comparator.comparingInt(Request::at));
@@ -144,10 +144,7 @@ final class DelayedJobsStory {
     }
 
     private int reportInTime(int taken, int worker, int attempt) {
-        int at =
-                random.nextBoolean()
-                        ? taken + RESPONSE + Requests.pause(random)
-                        : justBefore(taken + HOLD);
+        int at = random.nextBoolean() ? taken + RESPONSE + Requests.pause(random) : justBefore(taken + HOLD);
         report(at, worker, random.nextInt(attempt == ATTEMPTS ? 3 : 10) == 0);
         return at;
     }
@@ -164,10 +161,9 @@ final class DelayedJobsStory {
 
     /// In the middle of a request, or after it. Half of the outages end before the next request.
     private void crash(Request victim) {
-        int at =
-                random.nextBoolean()
-                        ? Mishaps.moment(random, victim.at(), 20)
-                        : victim.at() + RESPONSE + random.nextInt(1_500);
+        int at = random.nextBoolean()
+                ? Mishaps.moment(random, victim.at(), 20)
+                : victim.at() + RESPONSE + random.nextInt(1_500);
         int until = at + Requests.between(random, 1, random.nextBoolean() ? 20 : 6_000);
         faults.add(Mishaps.crash(random, at, until, Downtime.SERVER));
         if (victim.method().equals(SCHEDULE) && random.nextBoolean()) {
@@ -197,7 +193,11 @@ final class DelayedJobsStory {
             }
             at += 2 * RESPONSE;
         }
-        ask(at, CUSTOMER, CANCEL, String.valueOf(scheduled.getFirst().arguments().getFirst()));
+        ask(
+                at,
+                CUSTOMER,
+                CANCEL,
+                String.valueOf(scheduled.getFirst().arguments().getFirst()));
         if (stage > 1) {
             for (int i = random.nextInt(2); i >= 0; i--) {
                 ask(at + RESPONSE, CUSTOMER, DEAD_LETTERS);

@@ -31,16 +31,13 @@ record Disruption(Fault fault, int over) {
     }
 
     private static boolean delays(Fault fault) {
-        return fault.kind() == Kind.LATE
-                || fault.kind() == Kind.TWICE
-                || fault.kind() == Kind.SLOW_DISK;
+        return fault.kind() == Kind.LATE || fault.kind() == Kind.TWICE || fault.kind() == Kind.SLOW_DISK;
     }
 
     /// Whether the story has only these kinds of faults, all of them end, and no message takes 2
     /// seconds.
     static boolean areWithin(Story story, Set<Kind> kinds) {
-        return story.faults().stream()
-                        .allMatch(it -> kinds.contains(it.kind()) && it.until() != Fault.FOREVER)
+        return story.faults().stream().allMatch(it -> kinds.contains(it.kind()) && it.until() != Fault.FOREVER)
                 && Mishaps.arePunctual(story);
     }
 

@@ -16,11 +16,10 @@ record Downtime(List<Fault> crashes) {
     static final String SERVER = "n1";
 
     static Downtime of(Run run) {
-        return new Downtime(
-                run.faults().stream()
-                        .filter(it -> it.hits(Fault.Kind.CRASH, SERVER))
-                        .sorted(Comparator.comparingInt(Fault::at))
-                        .toList());
+        return new Downtime(run.faults().stream()
+                .filter(it -> it.hits(Fault.Kind.CRASH, SERVER))
+                .sorted(Comparator.comparingInt(Fault::at))
+                .toList());
     }
 
     /// The first crash that begins from `from` to `to`, inclusive.
@@ -35,28 +34,22 @@ record Downtime(List<Fault> crashes) {
         for (Answer each :
                 run.answers().stream().filter(it -> it.server().equals(SERVER)).toList()) {
             int arrival = each.start() + 1;
-            String does =
-                    switch (each.outcome()) {
-                        case OK -> "";
-                        case UNKNOWN ->
-                                firstCrash(arrival, each.end()).isPresent()
-                                        ? ""
-                                        : "doesn't respond in time to";
-                        case REFUSED ->
-                                crashes.stream().anyMatch(it -> it.overlaps(arrival, arrival))
-                                                || mayRefuse.test(each)
-                                        ? ""
-                                        : "refuses";
-                    };
+            String does = switch (each.outcome()) {
+                case OK -> "";
+                case UNKNOWN -> firstCrash(arrival, each.end()).isPresent() ? "" : "doesn't respond in time to";
+                case REFUSED ->
+                    crashes.stream().anyMatch(it -> it.overlaps(arrival, arrival)) || mayRefuse.test(each)
+                            ? ""
+                            : "refuses";
+            };
             if (!does.isEmpty()) {
-                return Optional.of(
-                        Mistake.in(
-                                each,
-                                "n1 is up, but %s client %d's “%s”."
-                                        .formatted(
-                                                does,
-                                                each.request().client(),
-                                                each.request().method())));
+                return Optional.of(Mistake.in(
+                        each,
+                        "n1 is up, but %s client %d's “%s”."
+                                .formatted(
+                                        does,
+                                        each.request().client(),
+                                        each.request().method())));
             }
         }
         return Optional.empty();
@@ -64,12 +57,11 @@ record Downtime(List<Fault> crashes) {
 
     /// A request without a response can only have taken effect before the crash.
     Answer untilItsCrash(Answer answer) {
-        int end =
-                answer.isOk()
-                        ? answer.end()
-                        : firstCrash(answer.start() + 1, answer.end())
-                                .map(it -> it.at() + 1)
-                                .orElse(answer.end());
+        int end = answer.isOk()
+                ? answer.end()
+                : firstCrash(answer.start() + 1, answer.end())
+                        .map(it -> it.at() + 1)
+                        .orElse(answer.end());
         return new Answer(
                 answer.request(),
                 answer.address(),

@@ -39,10 +39,7 @@ final class Fencing {
             }
         }
         for (Answer each : run.answers()) {
-            Answer write =
-                    (isClearRead(each) && each.isOk())
-                            ? writes.get(String.valueOf(each.result()))
-                            : each;
+            Answer write = (isClearRead(each) && each.isOk()) ? writes.get(String.valueOf(each.result())) : each;
             if (write != null && write.is(WRITE) && (isAccepted(write) || !write.equals(each))) {
                 written.add(new Written(write, each, turn(write)));
             }
@@ -67,20 +64,17 @@ final class Fencing {
         return written.stream()
                 .filter(it -> it.turn > turn && it.proof.before(write))
                 .findFirst()
-                .map(newer ->
-                        Mistake.in(
-                                List.of(newer.proof, write),
-                                "Client %d overwrites the report of client %d, who got the lock later."
-                                        .formatted(worker(write), worker(newer.write))));
+                .map(newer -> Mistake.in(
+                        List.of(newer.proof, write),
+                        "Client %d overwrites the report of client %d, who got the lock later."
+                                .formatted(worker(write), worker(newer.write))));
     }
 
     private Optional<Mistake> rejectedHolder(Answer write) {
         return leases.lasting(write, write)
-                .map(lease ->
-                        Mistake.in(
-                                List.of(lease, write),
-                                "Client %d has the lock, but n2 rejects its write."
-                                        .formatted(worker(write))));
+                .map(lease -> Mistake.in(
+                        List.of(lease, write),
+                        "Client %d has the lock, but n2 rejects its write.".formatted(worker(write))));
     }
 
     private Optional<Mistake> wrongText(Answer read) {
@@ -90,22 +84,16 @@ final class Fencing {
             return Optional.of(Mistake.in(read, returns + ", but nobody wrote that."));
         }
         if (source != null && source.outcome() != Answer.Outcome.UNKNOWN && !isAccepted(source)) {
-            return Optional.of(
-                    Mistake.in(
-                            List.of(source, read), returns + ", although it rejected that write."));
+            return Optional.of(Mistake.in(List.of(source, read), returns + ", although it rejected that write."));
         }
         return written.reversed().stream()
                 .filter(it -> it.proof.before(read))
                 .filter(it -> source == null || source.before(it.write) || it.turn > turn(source))
                 .findFirst()
-                .map(newer ->
-                        Mistake.in(
-                                List.of(newer.proof, read),
-                                "%s, although client %d has replaced that with %s."
-                                        .formatted(
-                                                returns,
-                                                worker(newer.write),
-                                                Values.text(text(newer.write)))));
+                .map(newer -> Mistake.in(
+                        List.of(newer.proof, read),
+                        "%s, although client %d has replaced that with %s."
+                                .formatted(returns, worker(newer.write), Values.text(text(newer.write)))));
     }
 
     private int turn(Answer write) {

@@ -19,9 +19,7 @@ record Fetched(int partition, int offset, List<String> values) {
         var all = new TreeMap<Integer, Fetched>();
         for (Object each : entries) {
             if (each instanceof List<?> entry && entry.size() == 3) {
-                values(entry)
-                        .flatMap(values -> of(entry, values))
-                        .ifPresent(it -> all.put(it.partition, it));
+                values(entry).flatMap(values -> of(entry, values)).ifPresent(it -> all.put(it.partition, it));
             }
         }
         return Optional.of(List.copyOf(all.values())).filter(it -> it.size() == entries.size());
@@ -29,15 +27,12 @@ record Fetched(int partition, int offset, List<String> values) {
 
     /// The reply to a publish, without values. Empty if it's malformed.
     static Optional<Fetched> position(Answer publish) {
-        return publish.result() instanceof List<?> pair && pair.size() == 2
-                ? of(pair, List.of())
-                : Optional.empty();
+        return publish.result() instanceof List<?> pair && pair.size() == 2 ? of(pair, List.of()) : Optional.empty();
     }
 
     /// Inside another slice, Go's empty slice can become null.
     private static Optional<List<String>> values(List<?> entry) {
-        if (entry.get(2) instanceof List<?> all
-                && all.stream().allMatch(String.class::isInstance)) {
+        if (entry.get(2) instanceof List<?> all && all.stream().allMatch(String.class::isInstance)) {
             return Optional.of(all.stream().map(String::valueOf).toList());
         }
         return entry.get(2) == null ? Optional.of(List.of()) : Optional.empty();

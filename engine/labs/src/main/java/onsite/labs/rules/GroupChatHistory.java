@@ -44,25 +44,21 @@ final class GroupChatHistory {
                 reads.add(new Read(each, texts, counts));
             }
         }
-        cutOffForGood =
-                run.faults().stream()
-                        .filter(it -> it.until() == Fault.FOREVER)
-                        .map(Fault::server)
-                        .collect(Collectors.toSet());
+        cutOffForGood = run.faults().stream()
+                .filter(it -> it.until() == Fault.FOREVER)
+                .map(Fault::server)
+                .collect(Collectors.toSet());
     }
 
     static Optional<Mistake> malformed(Run run) {
         return run.answers().stream()
                 .filter(it -> it.is(GroupChatRules.READ) && it.isOk())
                 .filter(it ->
-                        !(it.result() instanceof List<?> list
-                                && list.stream().allMatch(String.class::isInstance)))
+                        !(it.result() instanceof List<?> list && list.stream().allMatch(String.class::isInstance)))
                 .findFirst()
-                .map(it ->
-                        Mistake.in(
-                                it,
-                                "%s returns %s instead of a list of texts."
-                                        .formatted(it.server(), Values.text(it.result()))));
+                .map(it -> Mistake.in(
+                        it,
+                        "%s returns %s instead of a list of texts.".formatted(it.server(), Values.text(it.result()))));
     }
 
     /// No read has a text more often than it was posted.
@@ -71,13 +67,8 @@ final class GroupChatHistory {
             for (String text : read.counts.keySet()) {
                 int posted = posts(text, post -> !read.answer.before(post)).size();
                 if (read.count(text) > posted) {
-                    String but =
-                            posted == 0
-                                    ? "nobody posted that"
-                                    : "it was posted only " + times(posted);
-                    return Optional.of(
-                            Mistake.in(
-                                    read.answer, "%s, but %s.".formatted(shows(read, text), but)));
+                    String but = posted == 0 ? "nobody posted that" : "it was posted only " + times(posted);
+                    return Optional.of(Mistake.in(read.answer, "%s, but %s.".formatted(shows(read, text), but)));
                 }
             }
         }
@@ -101,16 +92,13 @@ final class GroupChatHistory {
             List<Answer> due = posts(text, post -> isDue(post, read.answer, calm));
             if (read.count(text) < due.size()) {
                 String server = due.getFirst().server();
-                String although =
-                        due.size() > 1
-                                ? "it was posted " + times(due.size())
-                                : server.equals(read.answer.server())
-                                        ? "it confirmed that post itself"
-                                        : server
-                                                + " confirmed it and the network has worked for two seconds";
+                String although = due.size() > 1
+                        ? "it was posted " + times(due.size())
+                        : server.equals(read.answer.server())
+                                ? "it confirmed that post itself"
+                                : server + " confirmed it and the network has worked for two seconds";
                 due.add(read.answer);
-                return Optional.of(
-                        Mistake.in(due, "%s, although %s.".formatted(shows(read, text), although)));
+                return Optional.of(Mistake.in(due, "%s, although %s.".formatted(shows(read, text), although)));
             }
         }
         return Optional.empty();
@@ -118,10 +106,7 @@ final class GroupChatHistory {
 
     private Optional<Mistake> missingRead(Read read, int calm) {
         for (Read other : reads) {
-            boolean bothLast =
-                    read.answer.last()
-                            && other.answer.last()
-                            && areConnected(other.answer, read.answer);
+            boolean bothLast = read.answer.last() && other.answer.last() && areConnected(other.answer, read.answer);
             if (!bothLast && !isDue(other.answer, read.answer, calm)) {
                 continue;
             }
@@ -129,15 +114,12 @@ final class GroupChatHistory {
                 if (read.count(text) < other.count(text)) {
                     String server = other.answer.server();
                     String it = other.count(text) == 1 ? "it" : "it " + times(other.count(text));
-                    String although =
-                            server.equals(read.answer.server())
-                                    ? "it showed %s before".formatted(it)
-                                    : "%s shows %s and the two have been connected for two seconds"
-                                            .formatted(server, it);
-                    return Optional.of(
-                            Mistake.in(
-                                    List.of(other.answer, read.answer),
-                                    "%s, although %s.".formatted(shows(read, text), although)));
+                    String although = server.equals(read.answer.server())
+                            ? "it showed %s before".formatted(it)
+                            : "%s shows %s and the two have been connected for two seconds".formatted(server, it);
+                    return Optional.of(Mistake.in(
+                            List.of(other.answer, read.answer),
+                            "%s, although %s.".formatted(shows(read, text), although)));
                 }
             }
         }
@@ -149,8 +131,7 @@ final class GroupChatHistory {
         if (other.server().equals(read.server())) {
             return other.before(read);
         }
-        return areConnected(other, read)
-                && read.start() - Math.max(other.end(), calm) >= GroupChatRules.SPREAD;
+        return areConnected(other, read) && read.start() - Math.max(other.end(), calm) >= GroupChatRules.SPREAD;
     }
 
     private boolean areConnected(Answer one, Answer other) {
@@ -161,10 +142,7 @@ final class GroupChatHistory {
     private int calmSince(Answer read) {
         return run.faults().stream()
                 .filter(it -> it.at() <= read.end())
-                .mapToInt(it ->
-                        it.until() == Fault.FOREVER
-                                ? it.at()
-                                : Math.min(it.until(), run.calmSince()))
+                .mapToInt(it -> it.until() == Fault.FOREVER ? it.at() : Math.min(it.until(), run.calmSince()))
                 .max()
                 .orElse(0);
     }
@@ -179,20 +157,17 @@ final class GroupChatHistory {
                     continue;
                 }
                 Set<String> above = Set.copyOf(read.texts.subList(0, read.texts.indexOf(reply)));
-                for (var question :
-                        earlier.computeIfAbsent(reply, _ -> earlier(equal.getFirst())).entrySet()) {
+                for (var question : earlier.computeIfAbsent(reply, _ -> earlier(equal.getFirst()))
+                        .entrySet()) {
                     if (!above.contains(question.getKey())) {
-                        return Optional.of(
-                                Mistake.in(
-                                        List.of(question.getValue(), equal.getFirst(), read.answer),
-                                        "%s shows %s %s %s, which it may be a reply to."
-                                                .formatted(
-                                                        read.answer.server(),
-                                                        Values.text(reply),
-                                                        read.count(question.getKey()) == 0
-                                                                ? "without"
-                                                                : "before",
-                                                        Values.text(question.getKey()))));
+                        return Optional.of(Mistake.in(
+                                List.of(question.getValue(), equal.getFirst(), read.answer),
+                                "%s shows %s %s %s, which it may be a reply to."
+                                        .formatted(
+                                                read.answer.server(),
+                                                Values.text(reply),
+                                                read.count(question.getKey()) == 0 ? "without" : "before",
+                                                Values.text(question.getKey()))));
                     }
                 }
             }
@@ -206,10 +181,9 @@ final class GroupChatHistory {
         var earlier = new LinkedHashMap<String, Answer>();
         for (Answer each : run.answers()) {
             if (each.server().equals(post.server()) && each.before(post)) {
-                List<?> texts =
-                        each.is(GroupChatRules.POST)
-                                ? List.of(text(each))
-                                : (List<?>) Objects.requireNonNull(each.result());
+                List<?> texts = each.is(GroupChatRules.POST)
+                        ? List.of(text(each))
+                        : (List<?>) Objects.requireNonNull(each.result());
                 texts.forEach(text -> earlier.putIfAbsent(String.valueOf(text), each));
             }
         }

@@ -84,15 +84,14 @@ record GroupChatRules(int stage) implements Rules {
         if (!run.faults().isEmpty() || run.network().messages() <= allowed) {
             return Optional.empty();
         }
-        return Optional.of(
-                Mistake.at(
+        return Optional.of(Mistake.at(
+                run.now(),
+                String.format(
+                        Locale.US,
+                        "Your servers send %,d messages in %,d ms, but the budget is %,d.",
+                        run.network().messages(),
                         run.now(),
-                        String.format(
-                                Locale.US,
-                                "Your servers send %,d messages in %,d ms, but the budget is %,d.",
-                                run.network().messages(),
-                                run.now(),
-                                allowed)));
+                        allowed)));
     }
 
     @Override
@@ -100,16 +99,9 @@ record GroupChatRules(int stage) implements Rules {
         int posts = GroupChatStories.POSTS_MAX;
         var requests = new ArrayList<Request>();
         for (int i = 0; i < posts; i++) {
-            requests.add(
-                    Request.of(
-                            10 + 10 * i,
-                            1 + i % 8,
-                            "n" + (1 + i % servers()),
-                            POST,
-                            GroupChatStories.text(i)));
+            requests.add(Request.of(10 + 10 * i, 1 + i % 8, "n" + (1 + i % servers()), POST, GroupChatStories.text(i)));
         }
-        var busy =
-                new Story(servers(), 1, requests, List.of(), Requests.toEach(servers(), 1, READ));
+        var busy = new Story(servers(), 1, requests, List.of(), Requests.toEach(servers(), 1, READ));
         return List.of(
                 new Measurement(
                         "Messages per post",
@@ -121,22 +113,14 @@ record GroupChatRules(int stage) implements Rules {
                         "",
                         busy,
                         run -> Math.round((double) run.network().bytes() / posts)),
-                new Measurement(
-                        "Time until everyone has a post", "ms", watched(), GroupChatRules::delay));
+                new Measurement("Time until everyone has a post", "ms", watched(), GroupChatRules::delay));
     }
 
     /// One post, and a reader on each server who looks every 20 ms.
     private Story watched() {
         int posted = 1_010;
         var requests =
-                new ArrayList<>(
-                        List.of(
-                                Request.of(
-                                        posted,
-                                        servers() + 1,
-                                        "n2",
-                                        POST,
-                                        GroupChatStories.text(0))));
+                new ArrayList<>(List.of(Request.of(posted, servers() + 1, "n2", POST, GroupChatStories.text(0))));
         for (int at = posted + 20; at <= posted + SPREAD; at += 20) {
             for (Request read : Requests.toEach(servers(), 1, READ)) {
                 requests.add(read.at(at));
@@ -148,15 +132,11 @@ record GroupChatRules(int stage) implements Rules {
     /// From the post to the first round of reads in which nobody misses it.
     private static double delay(Run run) {
         int posted = run.story().requests().getFirst().at();
-        int missed =
-                run.answers().stream()
-                        .filter(it ->
-                                it.is(READ)
-                                        && it.result() instanceof List<?> texts
-                                        && texts.isEmpty())
-                        .mapToInt(Answer::start)
-                        .max()
-                        .orElse(posted);
+        int missed = run.answers().stream()
+                .filter(it -> it.is(READ) && it.result() instanceof List<?> texts && texts.isEmpty())
+                .mapToInt(Answer::start)
+                .max()
+                .orElse(posted);
         return missed + 20 - posted;
     }
 }

@@ -14,18 +14,17 @@ import onsite.labs.world.Story;
 final class GroupChatStories {
     static final int POSTS_MAX = 80;
 
-    private static final List<String> TEXTS =
-            List.of(
-                    "Lunch?",
-                    "Yes!",
-                    "Where?",
-                    "Pizza, please",
-                    "At 12:30",
-                    "Count me in",
-                    "Me too",
-                    "Running late",
-                    "See you",
-                    "Thanks");
+    private static final List<String> TEXTS = List.of(
+            "Lunch?",
+            "Yes!",
+            "Where?",
+            "Pizza, please",
+            "At 12:30",
+            "Count me in",
+            "Me too",
+            "Running late",
+            "See you",
+            "Thanks");
 
     /// The sizes of stories with many posts, with a long partition, and with a long chain of
     /// replies.
@@ -80,8 +79,7 @@ final class GroupChatStories {
     }
 
     private Story story(boolean waits) {
-        List<Request> last =
-                waits ? Requests.toEach(servers.size(), 1, GroupChatRules.READ) : List.of();
+        List<Request> last = waits ? Requests.toEach(servers.size(), 1, GroupChatRules.READ) : List.of();
         return new Story(servers.size(), Requests.seed(random), requests, faults, last);
     }
 
@@ -99,10 +97,7 @@ final class GroupChatStories {
             if (random.nextInt(4) == 0) {
                 post(random.nextBoolean() ? server : cast.getFirst());
             }
-            at +=
-                    random.nextBoolean()
-                            ? Requests.pause(random)
-                            : 100 + random.nextInt(large ? 500 : 200);
+            at += random.nextBoolean() ? Requests.pause(random) : 100 + random.nextInt(large ? 500 : 200);
             read(behind);
         }
         for (int i = 0; i < 2; i++) {
@@ -115,32 +110,15 @@ final class GroupChatStories {
         int until = at + Requests.between(random, 50, 1_500);
         faults.add(
                 switch (random.nextInt(4)) {
-                    case 0 ->
-                            Fault.of(
-                                    Fault.Kind.LATE,
-                                    at,
-                                    until,
-                                    Requests.between(random, 50, 600),
-                                    from,
-                                    to);
-                    case 1 ->
-                            Fault.of(
-                                    Fault.Kind.TWICE,
-                                    at,
-                                    until,
-                                    Requests.between(random, 1, 600),
-                                    from,
-                                    to);
+                    case 0 -> Fault.of(Fault.Kind.LATE, at, until, Requests.between(random, 50, 600), from, to);
+                    case 1 -> Fault.of(Fault.Kind.TWICE, at, until, Requests.between(random, 1, 600), from, to);
                     default -> Fault.of(Fault.Kind.LOST, at, until, 0, from, to);
                 });
     }
 
     /// Longer than most people's last retry. Both sides keep posting.
     private void partition() {
-        int length =
-                large
-                        ? Requests.between(random, 1_500, 8_000)
-                        : Requests.between(random, 2_000, 25_000);
+        int length = large ? Requests.between(random, 1_500, 8_000) : Requests.between(random, 2_000, 25_000);
         var side = new TreeSet<>(cast.subList(0, 1 + random.nextInt(cast.size() / 2)));
         faults.add(new Fault(Fault.Kind.CUT, at, at + length, List.copyOf(side), 0, 0));
         at += 10;
@@ -184,14 +162,13 @@ final class GroupChatStories {
     /// Those that people put in charge: the first ones or the last ones, or any two of a ring.
     private void loseKeyServers() {
         int any = random.nextInt(servers.size() - 1);
-        List<String> two =
-                switch (random.nextInt(6)) {
-                    case 0, 1 -> servers.subList(0, 2);
-                    case 2 -> List.of(servers.getFirst(), servers.getLast());
-                    case 3 -> List.of("n1", "n10"); // the first ones, sorted as strings
-                    case 4 -> servers.subList(any, any + 2);
-                    default -> cast.subList(3, 5);
-                };
+        List<String> two = switch (random.nextInt(6)) {
+            case 0, 1 -> servers.subList(0, 2);
+            case 2 -> List.of(servers.getFirst(), servers.getLast());
+            case 3 -> List.of("n1", "n10"); // the first ones, sorted as strings
+            case 4 -> servers.subList(any, any + 2);
+            default -> cast.subList(3, 5);
+        };
         int when = 1 + random.nextInt(at / 2);
         two.forEach(server -> faults.add(Fault.of(Fault.Kind.CUT, when, Fault.FOREVER, 0, server)));
     }

@@ -66,8 +66,7 @@ record GrowingCacheRules(int stage) implements Rules {
     /// The admin looks at the keys some time after each request.
     @Override
     public boolean waitsForRecovery(Story story) {
-        return !story.last().isEmpty()
-                || story.requests().stream().anyMatch(GrowingCacheRules::isForAdmin);
+        return !story.last().isEmpty() || story.requests().stream().anyMatch(GrowingCacheRules::isForAdmin);
     }
 
     @Override
@@ -131,9 +130,7 @@ record GrowingCacheRules(int stage) implements Rules {
     @Override
     public List<Measurement> measurements() {
         int servers = CacheAdmin.FIRST_SERVERS + (stage == 1 ? 0 : 1);
-        var growth =
-                new ArrayList<>(
-                        List.of(toAdmin(10, CacheAdmin.FILL, "user", CachePlacement.MANY_KEYS)));
+        var growth = new ArrayList<>(List.of(toAdmin(10, CacheAdmin.FILL, "user", CachePlacement.MANY_KEYS)));
         if (stage > 1) {
             growth.add(toAdmin(500, CacheAdmin.ADD_SERVER));
         }
@@ -142,42 +139,20 @@ record GrowingCacheRules(int stage) implements Rules {
             String server = "n" + (1 + i % servers);
             traffic.add(
                     i % 2 == 0
-                            ? Request.of(
-                                    400 + 5 * i,
-                                    OPERATOR + 1 + i,
-                                    server,
-                                    PUT,
-                                    "user" + i,
-                                    "v" + (1 + i))
+                            ? Request.of(400 + 5 * i, OPERATOR + 1 + i, server, PUT, "user" + i, "v" + (1 + i))
                             : Request.of(400 + 5 * i, OPERATOR + 1 + i, server, GET, "user" + i));
         }
         var grows = new Story(servers, 1, growth, List.of(), List.of());
         var all = new ArrayList<Measurement>();
         all.add(Measurements.messagesPerRequest(grows.with(traffic, List.of())));
-        all.add(
-                new Measurement(
-                        "Keys on the fullest server",
-                        "of 1,000",
-                        grows,
-                        GrowingCacheRules::fullest));
+        all.add(new Measurement("Keys on the fullest server", "of 1,000", grows, GrowingCacheRules::fullest));
         if (stage > 1) {
-            all.add(
-                    new Measurement(
-                            "Keys that move when n4 joins",
-                            "of 1,000",
-                            grows,
-                            GrowingCacheRules::moved));
+            all.add(new Measurement("Keys that move when n4 joins", "of 1,000", grows, GrowingCacheRules::moved));
         }
         if (stage > 2) {
             Story busy =
-                    grows.with(
-                            Stream.concat(growth.stream(), traffic.stream()).toList(), List.of());
-            all.add(
-                    new Measurement(
-                            "Slowest response while n4 joins",
-                            "ms",
-                            busy,
-                            GrowingCacheRules::slowest));
+                    grows.with(Stream.concat(growth.stream(), traffic.stream()).toList(), List.of());
+            all.add(new Measurement("Slowest response while n4 joins", "ms", busy, GrowingCacheRules::slowest));
         }
         return all;
     }
@@ -185,7 +160,10 @@ record GrowingCacheRules(int stage) implements Rules {
     private static double fullest(Run run) {
         CachePlacement placement = CachePlacement.of(run);
         Inventory last = placement.admin().inventories().getLast();
-        return last.members().stream().mapToLong(it -> placement.share(last, it)).max().orElse(0);
+        return last.members().stream()
+                .mapToLong(it -> placement.share(last, it))
+                .max()
+                .orElse(0);
     }
 
     private static double moved(Run run) {
@@ -195,6 +173,9 @@ record GrowingCacheRules(int stage) implements Rules {
     }
 
     private static double slowest(Run run) {
-        return run.answers().stream().mapToInt(it -> it.end() - it.start()).max().orElse(0);
+        return run.answers().stream()
+                .mapToInt(it -> it.end() - it.start())
+                .max()
+                .orElse(0);
     }
 }

@@ -49,21 +49,17 @@ final class GrowingCacheStories {
         this.random = random;
         this.large = size == 13;
         this.prefix = PREFIXES.get(random.nextInt(PREFIXES.size()));
-        this.joins =
-                stage == 1
-                        ? 0
-                        : large ? JOINS_MAX : 1 + random.nextInt(1 + random.nextInt(JOINS_MAX));
+        this.joins = stage == 1 ? 0 : large ? JOINS_MAX : 1 + random.nextInt(1 + random.nextInt(JOINS_MAX));
         // A spare server never joins.
         int spare = stage > 1 && joins < JOINS_MAX && random.nextInt(6) == 0 ? 1 : 0;
         this.servers = Story.names(CacheAdmin.FIRST_SERVERS + joins + spare);
         // Only the program knows which keys move, so it takes several to hit one that does.
         int busy = large ? 2 : stage == 3 ? 3 + size : 1 + size / 3;
-        this.busyKeys =
-                random.ints(0, FEW_KEYS + 8)
-                        .distinct()
-                        .limit(busy)
-                        .mapToObj(i -> prefix + i)
-                        .toList();
+        this.busyKeys = random.ints(0, FEW_KEYS + 8)
+                .distinct()
+                .limit(busy)
+                .mapToObj(i -> prefix + i)
+                .toList();
     }
 
     static Request toAdmin(int at, String method, Object... arguments) {
@@ -72,12 +68,7 @@ final class GrowingCacheStories {
 
     Story story() {
         if (large || random.nextInt(4) > 0) {
-            requests.add(
-                    toAdmin(
-                            10,
-                            CacheAdmin.FILL,
-                            prefix,
-                            large ? CachePlacement.MANY_KEYS : FEW_KEYS));
+            requests.add(toAdmin(10, CacheAdmin.FILL, prefix, large ? CachePlacement.MANY_KEYS : FEW_KEYS));
         }
         int at = 300 + random.nextInt(100);
         if (stage < 3 || random.nextInt(4) == 0) {
@@ -91,11 +82,7 @@ final class GrowingCacheStories {
         requests.sort(Comparator.comparingInt(Request::at));
         requests.replaceAll(this::withValue);
         return new Story(
-                servers.size(),
-                Requests.seed(random),
-                requests,
-                faults,
-                List.of(toAdmin(0, CacheAdmin.COUNT_KEYS)));
+                servers.size(), Requests.seed(random), requests, faults, List.of(toAdmin(0, CacheAdmin.COUNT_KEYS)));
     }
 
     /// @return when the next server may join
@@ -139,8 +126,7 @@ final class GrowingCacheStories {
         for (String each : servers) {
             if (random.nextInt(3) == 0) {
                 int delay = Hiccups.delay(random, start, at + 20);
-                faults.add(
-                        Fault.of(Fault.Kind.LATE, at - 10, at + 20, delay, CacheAdmin.NAME, each));
+                faults.add(Fault.of(Fault.Kind.LATE, at - 10, at + 20, delay, CacheAdmin.NAME, each));
             }
         }
         switch (random.nextInt(6)) {
@@ -153,10 +139,7 @@ final class GrowingCacheStories {
 
     /// For programs that wait until everybody has heard, and then trust the network.
     private int troubleLater(int at, String server) {
-        int start =
-                at
-                        + random.nextInt(
-                                random.nextBoolean() ? 1_000 : CacheAdmin.MOVE - Hiccups.LENGTH);
+        int start = at + random.nextInt(random.nextBoolean() ? 1_000 : CacheAdmin.MOVE - Hiccups.LENGTH);
         if (random.nextInt(3) == 0) {
             faults.addAll(Hiccups.onLinks(random, start, servers, server));
         } else {
@@ -174,14 +157,7 @@ final class GrowingCacheStories {
         int delay = Hiccups.LENGTH - 2 * Network.MILLISECONDS;
         for (String each : servers) {
             if (each.equals(one) == alone) {
-                faults.add(
-                        Fault.of(
-                                Fault.Kind.LATE,
-                                at,
-                                at + Network.MILLISECONDS,
-                                delay,
-                                CacheAdmin.NAME,
-                                each));
+                faults.add(Fault.of(Fault.Kind.LATE, at, at + Network.MILLISECONDS, delay, CacheAdmin.NAME, each));
             }
         }
         return at;
@@ -229,8 +205,7 @@ final class GrowingCacheStories {
         int client = OPERATOR + 2 * busyKeys.size();
         for (int i = Requests.between(random, 3, RUSH_MAX); i > 0; i--) {
             String key = prefix + ":" + i;
-            requests.add(
-                    Request.of(start - LEAD + random.nextInt(250), ++client, server, PUT, key));
+            requests.add(Request.of(start - LEAD + random.nextInt(250), ++client, server, PUT, key));
             requests.add(Request.of(start + BURST, client, anyServer(), GET, key));
         }
     }

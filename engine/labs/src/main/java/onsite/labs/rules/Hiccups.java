@@ -32,11 +32,9 @@ final class Hiccups {
             Kind kind = KINDS.get(random.nextInt(KINDS.size()));
             int at = start + (random.nextBoolean() ? 0 : random.nextInt(100));
             int room = start + LENGTH - at;
-            int length =
-                    kind == Kind.LOST && random.nextBoolean() ? room : 10 + random.nextInt(200);
+            int length = kind == Kind.LOST && random.nextBoolean() ? room : 10 + random.nextInt(200);
             int amount = kind == Kind.LOST ? 0 : delay(random, start, at + length);
-            String server =
-                    random.nextBoolean() ? focus : servers.get(random.nextInt(servers.size()));
+            String server = random.nextBoolean() ? focus : servers.get(random.nextInt(servers.size()));
             for (List<String> link : links(random, server, servers)) {
                 // Two delays on one link would add up.
                 if (kind == Kind.LOST || delayed.add(link)) {
@@ -91,7 +89,8 @@ final class Hiccups {
     static boolean explain(List<Fault> faults) {
         long start = Integer.MIN_VALUE;
         long end = Integer.MIN_VALUE;
-        for (Fault fault : faults.stream().sorted(Comparator.comparingInt(Fault::at)).toList()) {
+        for (Fault fault :
+                faults.stream().sorted(Comparator.comparingInt(Fault::at)).toList()) {
             if (fault.at() >= end + QUIET) {
                 start = fault.at();
             }
@@ -107,13 +106,10 @@ final class Hiccups {
         if (fault.amount() == 0) {
             return fault.until();
         }
-        long delay =
-                all.stream()
-                        .filter(it ->
-                                it.servers().equals(fault.servers())
-                                        && it.overlaps(fault.at(), fault.until()))
-                        .mapToLong(Fault::amount)
-                        .sum();
+        long delay = all.stream()
+                .filter(it -> it.servers().equals(fault.servers()) && it.overlaps(fault.at(), fault.until()))
+                .mapToLong(Fault::amount)
+                .sum();
         return delay + fault.until() + Network.MILLISECONDS;
     }
 }

@@ -67,16 +67,12 @@ final class IsolationHistory {
         String does = answer.outcome() == Answer.Outcome.REFUSED ? "refuses" : "doesn't respond to";
         Request request = answer.request();
         return Mistake.in(
-                answer,
-                "n1 %s %s's %s."
-                        .formatted(does, IsolationRules.transaction(request), request.method()));
+                answer, "n1 %s %s's %s.".formatted(does, IsolationRules.transaction(request), request.method()));
     }
 
     private Optional<Mistake> step(Answer answer) {
-        Transaction own =
-                all.computeIfAbsent(
-                        IsolationRules.transaction(answer.request()),
-                        _ -> new Transaction(answer, committed.size()));
+        Transaction own = all.computeIfAbsent(
+                IsolationRules.transaction(answer.request()), _ -> new Transaction(answer, committed.size()));
         if (answer.is(IsolationRules.READ)) {
             return read(own, argument(answer, 1), answer);
         }
@@ -104,9 +100,7 @@ final class IsolationHistory {
         if (Objects.equals(expected, answer.result())) {
             return Optional.empty();
         }
-        String reads =
-                "%s reads %s for %s"
-                        .formatted(own.name, Values.text(answer.result()), Values.text(key));
+        String reads = "%s reads %s for %s".formatted(own.name, Values.text(answer.result()), Values.text(key));
         return Optional.of(Mistake.in(answer, reads + ", " + why(own, key, expected, answer)));
     }
 
@@ -114,17 +108,15 @@ final class IsolationHistory {
         if (own.writes.containsKey(key)) {
             return "but it has written %s itself.".formatted(Values.text(expected));
         }
-        List<Transaction> writers =
-                all.values().stream()
-                        .filter(it -> it.writes.containsKey(key))
-                        .filter(it -> it.values.contains(String.valueOf(answer.result())))
-                        .toList();
+        List<Transaction> writers = all.values().stream()
+                .filter(it -> it.writes.containsKey(key))
+                .filter(it -> it.values.contains(String.valueOf(answer.result())))
+                .toList();
         if (writers.size() == 1 && writers.getFirst().number == 0) {
             return "which %s hasn't committed.".formatted(writers.getFirst().name);
         }
         if (writers.size() == 1 && writers.getFirst().number > own.snapshot) {
-            return "which %s committed after %s began."
-                    .formatted(writers.getFirst().name, own.name);
+            return "which %s committed after %s began.".formatted(writers.getFirst().name, own.name);
         }
         return expected == null
                 ? "but the key had no value when %s began.".formatted(own.name)
@@ -133,11 +125,10 @@ final class IsolationHistory {
 
     private Optional<Mistake> commit(Transaction own, Answer answer) {
         if (!(answer.result() instanceof Boolean succeeds)) {
-            return Optional.of(
-                    Mistake.in(
-                            answer,
-                            "%s's commit returns %s instead of true or false."
-                                    .formatted(own.name, Values.text(answer.result()))));
+            return Optional.of(Mistake.in(
+                    answer,
+                    "%s's commit returns %s instead of true or false."
+                            .formatted(own.name, Values.text(answer.result()))));
         }
         List<Transaction> since = List.copyOf(committed.subList(own.snapshot, committed.size()));
         if (!succeeds) {
@@ -151,32 +142,26 @@ final class IsolationHistory {
 
     private Optional<Mistake> needless(Transaction own, List<Transaction> since, Answer answer) {
         boolean readsCount = stage >= 3;
-        boolean conflicts =
-                since.stream()
-                        .flatMap(other -> other.writes.keySet().stream())
-                        .anyMatch(key ->
-                                own.writes.containsKey(key)
-                                        || (readsCount && own.reads.containsKey(key)));
+        boolean conflicts = since.stream()
+                .flatMap(other -> other.writes.keySet().stream())
+                .anyMatch(key -> own.writes.containsKey(key) || (readsCount && own.reads.containsKey(key)));
         if (conflicts) {
             return Optional.empty();
         }
-        return Optional.of(
-                Mistake.in(
-                        answer,
-                        "%s's commit fails, but since it began, nobody has committed a key that it %s."
-                                .formatted(own.name, readsCount ? "read or wrote" : "wrote")));
+        return Optional.of(Mistake.in(
+                answer,
+                "%s's commit fails, but since it began, nobody has committed a key that it %s."
+                        .formatted(own.name, readsCount ? "read or wrote" : "wrote")));
     }
 
-    private static Optional<Mistake> overwrites(
-            Transaction own, List<Transaction> since, Answer answer) {
+    private static Optional<Mistake> overwrites(Transaction own, List<Transaction> since, Answer answer) {
         for (Transaction other : since) {
             for (String key : own.writes.keySet()) {
                 if (other.writes.containsKey(key)) {
-                    return Optional.of(
-                            Mistake.in(
-                                    List.of(other.end.orElseThrow(), answer),
-                                    "%s overwrites %s's change to %s, which it couldn't see."
-                                            .formatted(own.name, other.name, Values.text(key))));
+                    return Optional.of(Mistake.in(
+                            List.of(other.end.orElseThrow(), answer),
+                            "%s overwrites %s's change to %s, which it couldn't see."
+                                    .formatted(own.name, other.name, Values.text(key))));
                 }
             }
         }

@@ -74,11 +74,8 @@ record IsolationRules(int stage) implements Rules {
     /// A shortened story may have lost a transaction's `begin`.
     @Override
     public Optional<Request> completed(Request planned, List<Answer> earlier) {
-        boolean begun =
-                planned.method().equals(BEGIN)
-                        || earlier.stream()
-                                .anyMatch(it ->
-                                        transaction(it.request()).equals(transaction(planned)));
+        boolean begun = planned.method().equals(BEGIN)
+                || earlier.stream().anyMatch(it -> transaction(it.request()).equals(transaction(planned)));
         return begun ? Optional.of(planned) : Optional.empty();
     }
 
@@ -139,20 +136,12 @@ record IsolationRules(int stage) implements Rules {
     @Override
     public List<Measurement> measurements() {
         Story story = told(1, new IsolationStories(new Random(1)).load());
-        var failed =
-                new Measurement(
-                        "Failed commits, of 100",
-                        "",
-                        story,
-                        run ->
-                                (double)
-                                        run.answers().stream()
-                                                .filter(it -> it.is(COMMIT))
-                                                .filter(it -> Boolean.FALSE.equals(it.result()))
-                                                .count());
+        var failed = new Measurement("Failed commits, of 100", "", story, run -> (double) run.answers().stream()
+                .filter(it -> it.is(COMMIT))
+                .filter(it -> Boolean.FALSE.equals(it.result()))
+                .count());
         if (deletes()) {
-            return List.of(
-                    failed, new Measurement("Most values in memory", "", story, OldVersions::most));
+            return List.of(failed, new Measurement("Most values in memory", "", story, OldVersions::most));
         }
         return stage == 1 ? List.of() : List.of(failed);
     }

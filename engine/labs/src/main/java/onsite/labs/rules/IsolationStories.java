@@ -88,8 +88,7 @@ final class IsolationStories {
     private void outlasting(List<String> keys) {
         pauses = false;
         String first = keys.getFirst();
-        Deque<Request> slow =
-                transaction(List.of(first, first), List.of(Mishaps.any(random, keys)));
+        Deque<Request> slow = transaction(List.of(first, first), List.of(Mishaps.any(random, keys)));
         ask(slow.remove());
         play(List.of(transaction(keys, List.of(first))), 1);
         String busy = Mishaps.any(random, List.of(first, KEYS.getLast()));

@@ -86,14 +86,12 @@ record JobQueueModel(Downtime downtime, boolean retries) {
     /// Whether n1 must have acted on it before this request.
     private boolean isOverdue(int time, Answer answer) {
         return noticed(time) < answer.start()
-                && downtime.crashes().stream()
-                        .noneMatch(it -> it.overlaps(answer.start() - SLACK, answer.end()));
+                && downtime.crashes().stream().noneMatch(it -> it.overlaps(answer.start() - SLACK, answer.end()));
     }
 
     /// The job, if a worker may still hold it.
     private Optional<Job> held(Job job, Answer answer) {
-        return Optional.of(job)
-                .filter(it -> it.phase == Phase.HELD && !isOverdue(it.latest, answer));
+        return Optional.of(job).filter(it -> it.phase == Phase.HELD && !isOverdue(it.latest, answer));
     }
 
     /// What the job is if nobody holds it anymore. Empty if somebody must.
@@ -119,33 +117,29 @@ record JobQueueModel(Downtime downtime, boolean retries) {
 
     private Next<Map<String, Job>> take(Map<String, Job> jobs, Answer answer) {
         if (!answer.isOk()) {
-            return Next.anyOf(
-                    jobs.keySet().stream()
-                            .flatMap(name -> handOut(jobs, name, answer).states().stream())
-                            .toList());
+            return Next.anyOf(jobs.keySet().stream()
+                    .flatMap(name -> handOut(jobs, name, answer).states().stream())
+                    .toList());
         }
         String name = String.valueOf(answer.result());
         if (!name.isEmpty()) {
             return handOut(jobs, name, answer);
         }
         return longestDue(jobs, answer)
-                .map(it ->
-                        Next.<Map<String, Job>>wrong(
-                                "%s gets no job, although %s has been due for at least %s."
-                                        .formatted(
-                                                Replies.argument(answer, 0),
-                                                subject(it.getKey(), it.getValue()),
-                                                millis(answer.start() - it.getValue().latest))))
+                .map(it -> Next.<Map<String, Job>>wrong("%s gets no job, although %s has been due for at least %s."
+                        .formatted(
+                                Replies.argument(answer, 0),
+                                subject(it.getKey(), it.getValue()),
+                                millis(answer.start() - it.getValue().latest))))
                 .orElse(Next.of(jobs));
     }
 
     /// Of the jobs that n1 must know are due.
     private Optional<Map.Entry<String, Job>> longestDue(Map<String, Job> jobs, Answer answer) {
         var due = new ArrayList<Map.Entry<String, Job>>();
-        jobs.forEach((name, job) ->
-                released(job, answer, Phase.WAITING)
-                        .filter(it -> isOverdue(it.latest, answer))
-                        .ifPresent(it -> due.add(Map.entry(name, it))));
+        jobs.forEach((name, job) -> released(job, answer, Phase.WAITING)
+                .filter(it -> isOverdue(it.latest, answer))
+                .ifPresent(it -> due.add(Map.entry(name, it))));
         return due.stream().min((a, b) -> a.getValue().latest - b.getValue().latest);
     }
 
@@ -172,21 +166,12 @@ record JobQueueModel(Downtime downtime, boolean retries) {
                                             job.attempts,
                                             Checks.count(backoff(job.attempts) / 1_000, "second")));
         }
-        var older =
-                longestDue(jobs, answer).filter(it -> it.getValue().latest + SLACK < job.earliest);
+        var older = longestDue(jobs, answer).filter(it -> it.getValue().latest + SLACK < job.earliest);
         if (older.isPresent()) {
-            return Next.wrong(
-                    "%s, although %s has been due for longer."
-                            .formatted(
-                                    gets, subject(older.get().getKey(), older.get().getValue())));
+            return Next.wrong("%s, although %s has been due for longer."
+                    .formatted(gets, subject(older.get().getKey(), older.get().getValue())));
         }
-        var taken =
-                new Job(
-                        Phase.HELD,
-                        job.attempts + 1,
-                        worker,
-                        answer.start() + HOLD,
-                        answer.end() + HOLD);
+        var taken = new Job(Phase.HELD, job.attempts + 1, worker, answer.start() + HOLD, answer.end() + HOLD);
         return Next.of(with(jobs, name, retries ? taken : taken.in(Phase.FINISHED)));
     }
 
@@ -201,15 +186,12 @@ record JobQueueModel(Downtime downtime, boolean retries) {
         if (answer.isOk() && !Replies.isTrue(answer)) {
             return !may || held(known, answer).isPresent()
                     ? Next.of(jobs)
-                    : Next.wrong(
-                            "n1 replies false to canceling %s, although %s."
-                                    .formatted(Values.text(name), condition(job)));
+                    : Next.wrong("n1 replies false to canceling %s, although %s."
+                            .formatted(Values.text(name), condition(job)));
         }
         return may
                 ? Next.of(with(jobs, name, job.in(Phase.CANCELED)))
-                : Next.wrong(
-                        "n1 says that %s is canceled, although %s."
-                                .formatted(Values.text(name), condition(job)));
+                : Next.wrong("n1 says that %s is canceled, although %s.".formatted(Values.text(name), condition(job)));
     }
 
     private Next<Map<String, Job>> report(Map<String, Job> jobs, Answer answer) {
@@ -220,8 +202,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
             return Next.of(jobs);
         }
         boolean own = job.phase == Phase.HELD && job.worker.equals(worker);
-        String report =
-                "%s's “%s” for %s".formatted(worker, answer.request().method(), Values.text(name));
+        String report = "%s's “%s” for %s".formatted(worker, answer.request().method(), Values.text(name));
         if (answer.isOk() && !Replies.isTrue(answer)) {
             return own
                     ? released(job, answer)
@@ -230,8 +211,9 @@ record JobQueueModel(Downtime downtime, boolean retries) {
                     : Next.of(jobs);
         }
         if (!own || held(job, answer).isEmpty()) {
-            String why =
-                    own ? "its 2 seconds are over" : condition(released(job, answer).orElse(job));
+            String why = own
+                    ? "its 2 seconds are over"
+                    : condition(released(job, answer).orElse(job));
             return Next.wrong("n1 accepts " + report + ", although " + why + ".");
         }
         // If the 2 seconds are over, the wait may already have begun.
@@ -262,9 +244,8 @@ record JobQueueModel(Downtime downtime, boolean retries) {
             if (!listed.contains(each.getKey())
                     && held(each.getValue(), answer).isEmpty()
                     && released(each.getValue(), answer, Phase.DEAD).isPresent()) {
-                return Next.wrong(
-                        "%s has failed four times, but isn't among the dead letters."
-                                .formatted(Values.text(each.getKey())));
+                return Next.wrong("%s has failed four times, but isn't among the dead letters."
+                        .formatted(Values.text(each.getKey())));
             }
         }
         return Next.of(after);
@@ -273,9 +254,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
     private String condition(Job job) {
         return switch (job.phase) {
             case WAITING ->
-                    job.attempts == 0
-                            ? "no worker has had it"
-                            : "it's waiting for attempt " + (job.attempts + 1);
+                job.attempts == 0 ? "no worker has had it" : "it's waiting for attempt " + (job.attempts + 1);
             case HELD -> job.worker + " still holds it";
             case FINISHED -> job.worker + (retries ? " has finished it" : " has already taken it");
             case CANCELED -> "it was canceled";
@@ -284,8 +263,7 @@ record JobQueueModel(Downtime downtime, boolean retries) {
     }
 
     private static String subject(String name, Job job) {
-        return (job.attempts == 0 ? "" : "attempt " + (job.attempts + 1) + " of ")
-                + Values.text(name);
+        return (job.attempts == 0 ? "" : "attempt " + (job.attempts + 1) + " of ") + Values.text(name);
     }
 
     private static String millis(int milliseconds) {

@@ -66,10 +66,10 @@ final class Leases {
     ///
     /// @param worker any of its requests
     Optional<Answer> lasting(Answer worker, Answer moment) {
-        List<Answer> begun =
-                own(worker).filter(it -> it.startPosition() < moment.endPosition()).toList();
-        if (begun.stream()
-                .anyMatch(it -> it.is(RELEASE) && it.outcome() != Answer.Outcome.REFUSED)) {
+        List<Answer> begun = own(worker)
+                .filter(it -> it.startPosition() < moment.endPosition())
+                .toList();
+        if (begun.stream().anyMatch(it -> it.is(RELEASE) && it.outcome() != Answer.Outcome.REFUSED)) {
             return Optional.empty();
         }
         return begun.reversed().stream()
@@ -95,11 +95,10 @@ final class Leases {
         for (Answer grant : grants) {
             Answer first = seen.putIfAbsent(String.valueOf(grant.result()), grant);
             if (first != null) {
-                return Optional.of(
-                        Mistake.in(
-                                List.of(first, grant),
-                                "Clients %d and %d both get the token %s."
-                                        .formatted(worker(first), worker(grant), grant.result())));
+                return Optional.of(Mistake.in(
+                        List.of(first, grant),
+                        "Clients %d and %d both get the token %s."
+                                .formatted(worker(first), worker(grant), grant.result())));
             }
         }
         return Optional.empty();
@@ -121,14 +120,10 @@ final class Leases {
         return place == 0
                 ? Optional.empty()
                 : lasting(grants.get(place - 1), grant)
-                        .map(lease ->
-                                Mistake.in(
-                                        List.of(lease, grant),
-                                        "Client %d gets the lock, but client %d's lease lasts for another %d ms."
-                                                .formatted(
-                                                        worker(grant),
-                                                        worker(lease),
-                                                        lease.start() + LEASE - grant.end())));
+                        .map(lease -> Mistake.in(
+                                List.of(lease, grant),
+                                "Client %d gets the lock, but client %d's lease lasts for another %d ms."
+                                        .formatted(worker(grant), worker(lease), lease.start() + LEASE - grant.end())));
     }
 
     /// If it overlaps with the next grant, that one has a [#secondHolder].
@@ -137,23 +132,19 @@ final class Leases {
         if (next == grants.size() || !grants.get(next).before(renewal)) {
             return Optional.empty();
         }
-        return Optional.of(
-                Mistake.in(
-                        List.of(grants.get(next), renewal),
-                        "Client %d renews its lease, although the lock has gone to client %d."
-                                .formatted(worker(renewal), worker(grants.get(next)))));
+        return Optional.of(Mistake.in(
+                List.of(grants.get(next), renewal),
+                "Client %d renews its lease, although the lock has gone to client %d."
+                        .formatted(worker(renewal), worker(grants.get(next)))));
     }
 
     private Optional<Mistake> deniedRenewal(Answer renewal) {
         return lasting(renewal, renewal)
                 .filter(lease -> !wasDown(lease.start(), renewal.end()))
-                .map(lease ->
-                        Mistake.in(
-                                List.of(lease, renewal),
-                                "Client %d can't renew its lease, although it lasts for another %d ms."
-                                        .formatted(
-                                                worker(renewal),
-                                                lease.start() + LEASE - renewal.end())));
+                .map(lease -> Mistake.in(
+                        List.of(lease, renewal),
+                        "Client %d can't renew its lease, although it lasts for another %d ms."
+                                .formatted(worker(renewal), lease.start() + LEASE - renewal.end())));
     }
 
     private Optional<Mistake> stuck(Answer denied) {
@@ -161,14 +152,11 @@ final class Leases {
         if ((crashes && since < 0) || wasDown(since + 1, denied.end())) {
             return Optional.empty();
         }
-        List<Answer> leases =
-                run.answers().stream()
-                        .filter(it -> !denied.before(it))
-                        .filter(it ->
-                                startsLease(it)
-                                        || (it.outcome() == Answer.Outcome.UNKNOWN
-                                                && (it.is(ACQUIRE) || it.is(RENEW))))
-                        .toList();
+        List<Answer> leases = run.answers().stream()
+                .filter(it -> !denied.before(it))
+                .filter(it ->
+                        startsLease(it) || (it.outcome() == Answer.Outcome.UNKNOWN && (it.is(ACQUIRE) || it.is(RENEW))))
+                .toList();
         if (leases.stream().anyMatch(it -> it.end() > since && mayHold(it, denied))) {
             return Optional.empty();
         }
@@ -179,20 +167,15 @@ final class Leases {
         }
         Answer lease = last.get();
         return release(lease, denied)
-                .map(it ->
-                        Mistake.in(
-                                List.of(it, denied),
-                                cant + "client %d has released it.".formatted(worker(it))))
-                .or(() ->
-                        Optional.of(
-                                Mistake.in(
-                                        List.of(lease, denied),
-                                        cant
-                                                + String.format(
-                                                        Locale.US,
-                                                        "client %d's lease began %,d ms ago.",
-                                                        worker(lease),
-                                                        denied.start() - lease.end()))));
+                .map(it -> Mistake.in(List.of(it, denied), cant + "client %d has released it.".formatted(worker(it))))
+                .or(() -> Optional.of(Mistake.in(
+                        List.of(lease, denied),
+                        cant
+                                + String.format(
+                                        Locale.US,
+                                        "client %d's lease began %,d ms ago.",
+                                        worker(lease),
+                                        denied.start() - lease.end()))));
     }
 
     /// Unless its worker released the lock, or somebody else got it afterward.
@@ -209,7 +192,6 @@ final class Leases {
     }
 
     private boolean wasDown(int from, int to) {
-        return run.faults().stream()
-                .anyMatch(it -> it.hits(Fault.Kind.CRASH, LOCK) && it.overlaps(from, to));
+        return run.faults().stream().anyMatch(it -> it.hits(Fault.Kind.CRASH, LOCK) && it.overlaps(from, to));
     }
 }

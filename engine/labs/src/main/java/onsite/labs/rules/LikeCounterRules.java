@@ -36,12 +36,7 @@ record LikeCounterRules(int stage) implements Rules {
         for (int i = 0; i < size; i++) {
             at += Requests.pause(random);
             String server = Requests.anyServer(random, servers());
-            requests.add(
-                    Request.of(
-                            at,
-                            1 + random.nextInt(3),
-                            server,
-                            random.nextBoolean() ? LIKE : TOTAL));
+            requests.add(Request.of(at, 1 + random.nextInt(3), server, random.nextBoolean() ? LIKE : TOTAL));
         }
         String one = Requests.anyServer(random, servers());
         var faults = new ArrayList<Fault>();
@@ -54,12 +49,7 @@ record LikeCounterRules(int stage) implements Rules {
             faults.add(Fault.of(Fault.Kind.CUT, 1, until, 0, one));
             requests.add(Request.of(until, 1, one, TOTAL));
         }
-        return new Story(
-                servers(),
-                Requests.seed(random),
-                requests,
-                faults,
-                Requests.toEach(servers(), 4, TOTAL));
+        return new Story(servers(), Requests.seed(random), requests, faults, Requests.toEach(servers(), 4, TOTAL));
     }
 
     @Override
@@ -91,27 +81,20 @@ record LikeCounterRules(int stage) implements Rules {
                 continue;
             }
             if (!(read.result() instanceof Long total) || total < 0) {
-                return Optional.of(
-                        Mistake.in(
-                                read,
-                                "%s returns %s as the number of likes."
-                                        .formatted(read.server(), Values.text(read.result()))));
+                return Optional.of(Mistake.in(
+                        read,
+                        "%s returns %s as the number of likes.".formatted(read.server(), Values.text(read.result()))));
             }
-            List<Answer> likes =
-                    run.answers().stream()
-                            .filter(it -> it.is(LIKE) && it.outcome() != Answer.Outcome.REFUSED)
-                            .filter(it -> !read.before(it))
-                            .toList();
+            List<Answer> likes = run.answers().stream()
+                    .filter(it -> it.is(LIKE) && it.outcome() != Answer.Outcome.REFUSED)
+                    .filter(it -> !read.before(it))
+                    .toList();
             long confirmed = likes.stream().filter(Answer::isOk).count();
             if (total > likes.size() || (read.last() && total < confirmed)) {
-                String known =
-                        total > likes.size()
-                                ? "Clients sent " + Checks.count(likes.size(), "like")
-                                : "Your servers confirmed " + Checks.count(confirmed, "like");
-                return Optional.of(
-                        Mistake.in(
-                                read,
-                                "%s, but %s counts %d.".formatted(known, read.server(), total)));
+                String known = total > likes.size()
+                        ? "Clients sent " + Checks.count(likes.size(), "like")
+                        : "Your servers confirmed " + Checks.count(confirmed, "like");
+                return Optional.of(Mistake.in(read, "%s, but %s counts %d.".formatted(known, read.server(), total)));
             }
         }
         return disagreement(run);
@@ -119,22 +102,21 @@ record LikeCounterRules(int stage) implements Rules {
 
     /// A like without a response may count or not, but in the end, it's the same everywhere.
     private Optional<Mistake> disagreement(Run run) {
-        List<Answer> last = run.answers().stream().filter(it -> it.last() && it.isOk()).toList();
+        List<Answer> last =
+                run.answers().stream().filter(it -> it.last() && it.isOk()).toList();
         return last.stream()
-                .filter(it ->
-                        !isExact()
-                                && !Values.json(it.result())
-                                        .equals(Values.json(last.getFirst().result())))
+                .filter(it -> !isExact()
+                        && !Values.json(it.result())
+                                .equals(Values.json(last.getFirst().result())))
                 .findFirst()
-                .map(other ->
-                        Mistake.in(
-                                List.of(last.getFirst(), other),
-                                "In the end, %s counts %s, but %s counts %s."
-                                        .formatted(
-                                                last.getFirst().server(),
-                                                last.getFirst().result(),
-                                                other.server(),
-                                                other.result())));
+                .map(other -> Mistake.in(
+                        List.of(last.getFirst(), other),
+                        "In the end, %s counts %s, but %s counts %s."
+                                .formatted(
+                                        last.getFirst().server(),
+                                        last.getFirst().result(),
+                                        other.server(),
+                                        other.result())));
     }
 
     /// The most common way not to be linearizable, which deserves a plain sentence.
@@ -147,12 +129,10 @@ record LikeCounterRules(int stage) implements Rules {
                         && earlier.result() instanceof Long high
                         && later.result() instanceof Long low
                         && low < high) {
-                    return Optional.of(
-                            Mistake.in(
-                                    List.of(earlier, later),
-                                    "The total goes backward: %s returns %d, and then %s returns %d."
-                                            .formatted(
-                                                    earlier.server(), high, later.server(), low)));
+                    return Optional.of(Mistake.in(
+                            List.of(earlier, later),
+                            "The total goes backward: %s returns %d, and then %s returns %d."
+                                    .formatted(earlier.server(), high, later.server(), low)));
                 }
             }
         }
@@ -164,22 +144,16 @@ record LikeCounterRules(int stage) implements Rules {
                 run,
                 run.answers(),
                 "counter",
-                answer ->
-                        answer.is(LIKE)
-                                ? Checks.operation(answer, "increment", "", null, null)
-                                : Checks.operation(answer, "read", "", null, answer.result()));
+                answer -> answer.is(LIKE)
+                        ? Checks.operation(answer, "increment", "", null, null)
+                        : Checks.operation(answer, "read", "", null, answer.result()));
     }
 
     @Override
     public List<Measurement> measurements() {
         var requests = new ArrayList<Request>();
         for (int i = 0; i < 100; i++) {
-            requests.add(
-                    Request.of(
-                            10 + 20 * i,
-                            1 + i,
-                            "n" + (1 + i % servers()),
-                            i % 2 == 0 ? LIKE : TOTAL));
+            requests.add(Request.of(10 + 20 * i, 1 + i, "n" + (1 + i % servers()), i % 2 == 0 ? LIKE : TOTAL));
         }
         var story = new Story(servers(), 1, requests, List.of(), List.of());
         return List.of(Measurements.messagesPerRequest(story), Measurements.responseTime(story));

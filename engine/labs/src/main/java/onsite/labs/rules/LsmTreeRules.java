@@ -35,9 +35,7 @@ record LsmTreeRules(int stage) implements StoreRules {
         return Stream.of(
                 costs.onlyAppends(),
                 costs.startReads(16_000),
-                stage == 1
-                        ? costs.requestReads(30_000, 40_000)
-                        : costs.requestReads(10_000, 20_000),
+                stage == 1 ? costs.requestReads(30_000, 40_000) : costs.requestReads(10_000, 20_000),
                 costs.writes(2_000, 20_000),
                 costs.files(200),
                 stage == 1 ? Optional.empty() : costs.spaceByBytes(4, 40_000));

@@ -23,7 +23,10 @@ final class Measurements {
                 "Response time",
                 "ms",
                 story,
-                run -> run.answers().stream().mapToInt(Measurements::took).average().orElse(0));
+                run -> run.answers().stream()
+                        .mapToInt(Measurements::took)
+                        .average()
+                        .orElse(0));
     }
 
     private static int took(Answer answer) {

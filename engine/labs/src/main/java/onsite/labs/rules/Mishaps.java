@@ -60,17 +60,11 @@ final class Mishaps {
         var faults = new ArrayList<Fault>();
         int at = start;
         for (int left = 1 + random.nextInt(4); left > 0; left--) {
-            int until =
-                    at
-                            + (random.nextBoolean()
-                                    ? Requests.between(random, 10, 600)
-                                    : longDelay(random));
+            int until = at + (random.nextBoolean() ? Requests.between(random, 10, 600) : longDelay(random));
             switch (random.nextInt(5)) {
                 case 0 -> {}
                 case 1, 2 -> faults.add(Fault.of(Fault.Kind.LOST, at, until, 0, from, to));
-                default ->
-                        faults.add(
-                                Fault.of(lateOrTwice(random), at, until, delay(random), from, to));
+                default -> faults.add(Fault.of(lateOrTwice(random), at, until, delay(random), from, to));
             }
             at = until;
         }
@@ -101,14 +95,13 @@ final class Mishaps {
 
     /// Whether no message is later than [#LATE_MAX], although delays add up.
     static boolean arePunctual(Story story) {
-        List<Fault> delays = story.faults().stream().filter(it -> it.kind().hitsLink()).toList();
+        List<Fault> delays =
+                story.faults().stream().filter(it -> it.kind().hitsLink()).toList();
         for (Fault each : delays) {
-            int sum =
-                    delays.stream()
-                            .filter(it ->
-                                    it.servers().equals(each.servers()) && it.lasts(each.at()))
-                            .mapToInt(Fault::amount)
-                            .sum();
+            int sum = delays.stream()
+                    .filter(it -> it.servers().equals(each.servers()) && it.lasts(each.at()))
+                    .mapToInt(Fault::amount)
+                    .sum();
             if (sum > LATE_MAX) {
                 return false;
             }

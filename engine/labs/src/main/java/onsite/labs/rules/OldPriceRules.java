@@ -94,15 +94,11 @@ record OldPriceRules(int stage) implements Rules {
                         "Selects per 1,000 reads",
                         "",
                         story,
-                        run ->
-                                run.service(PriceDatabase.NAME, PriceDatabase.class)
-                                        .selects()
-                                        .size()),
-                new Measurement(
-                        "Reads slower than 50 ms, of 1,000",
-                        "",
-                        story,
-                        run -> (double) times(run, PRICE).filter(it -> it > 50).count()),
+                        run -> run.service(PriceDatabase.NAME, PriceDatabase.class)
+                                .selects()
+                                .size()),
+                new Measurement("Reads slower than 50 ms, of 1,000", "", story, run ->
+                        (double) times(run, PRICE).filter(it -> it > 50).count()),
                 new Measurement(
                         "Time to confirm a change",
                         "ms",
@@ -111,8 +107,6 @@ record OldPriceRules(int stage) implements Rules {
     }
 
     private static IntStream times(Run run, String method) {
-        return run.answers().stream()
-                .filter(it -> it.is(method))
-                .mapToInt(it -> it.end() - it.start());
+        return run.answers().stream().filter(it -> it.is(method)).mapToInt(it -> it.end() - it.start());
     }
 }

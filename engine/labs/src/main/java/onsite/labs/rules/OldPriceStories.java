@@ -184,8 +184,7 @@ final class OldPriceStories {
         faults.add(Fault.of(Kind.LATE, at + 40, at + 130, by, DB, reader));
         if (random.nextInt(3) == 0) {
             int fill = at + by + 40;
-            faults.add(
-                    Fault.of(Kind.LATE, fill, fill + 90, Mishaps.longDelay(random), reader, CACHE));
+            faults.add(Fault.of(Kind.LATE, fill, fill + 90, Mishaps.longDelay(random), reader, CACHE));
         }
         at += random.nextInt(30, 60);
         change(servers.get(0), product);
@@ -230,17 +229,14 @@ final class OldPriceStories {
     /// Holds up what the server sends or gets next, or the server itself.
     private void delay(String server, int from, int by) {
         int until = from + Mishaps.any(random, List.of(15, 50, 100, 100));
-        Fault fault =
-                switch (stage == 1 ? 0 : random.nextInt(7)) {
-                    case 0 -> Fault.of(Kind.LATE, from, until, by, server, DB);
-                    case 1, 2 -> Fault.of(Kind.LATE, from, until, by, DB, server);
-                    case 3, 4 -> Fault.of(Kind.LATE, from, until, by, server, CACHE);
-                    case 5 -> Fault.of(Kind.LATE, from, until, by, CACHE, server);
-                    default -> Fault.of(Kind.PAUSE, from, from + by, 0, server);
-                };
-        if (faults.stream()
-                .noneMatch(
-                        it -> it.servers().equals(fault.servers()) && it.overlaps(from, until))) {
+        Fault fault = switch (stage == 1 ? 0 : random.nextInt(7)) {
+            case 0 -> Fault.of(Kind.LATE, from, until, by, server, DB);
+            case 1, 2 -> Fault.of(Kind.LATE, from, until, by, DB, server);
+            case 3, 4 -> Fault.of(Kind.LATE, from, until, by, server, CACHE);
+            case 5 -> Fault.of(Kind.LATE, from, until, by, CACHE, server);
+            default -> Fault.of(Kind.PAUSE, from, from + by, 0, server);
+        };
+        if (faults.stream().noneMatch(it -> it.servers().equals(fault.servers()) && it.overlaps(from, until))) {
             faults.add(fault);
         }
     }
@@ -268,10 +264,6 @@ final class OldPriceStories {
 
     private Story story() {
         return new Story(
-                3,
-                Requests.seed(random),
-                requests,
-                faults,
-                Requests.toEach(3, 1, OldPriceRules.PRICE, product));
+                3, Requests.seed(random), requests, faults, Requests.toEach(3, 1, OldPriceRules.PRICE, product));
     }
 }

@@ -39,13 +39,11 @@ final class OldVersions {
                     Map.Entry<Integer, String> then = memory.floorEntry(due);
                     if (due <= run.now()
                             && then != null
-                            && values(then.getValue() + "\n" + files)
-                                    .anyMatch(dead.value::equals)) {
-                        found.accept(
-                                Mistake.at(
-                                        due,
-                                        "n1 still keeps %s, although %s and nobody has needed it for a second."
-                                                .formatted(Values.text(dead.value), dead.how)));
+                            && values(then.getValue() + "\n" + files).anyMatch(dead.value::equals)) {
+                        found.accept(Mistake.at(
+                                due,
+                                "n1 still keeps %s, although %s and nobody has needed it for a second."
+                                        .formatted(Values.text(dead.value), dead.how)));
                     }
                 })
                 .min(Comparator.comparingInt(Mistake::at));
@@ -64,21 +62,16 @@ final class OldVersions {
 
     private static Stream<Dead> dead(Transaction own, List<Transaction> all) {
         var dead = new ArrayList<Dead>();
-        String how =
-                own.name
-                        + (own.number > 0
-                                ? " overwrote it"
-                                : own.end.isPresent() ? " didn't commit it" : " has timed out");
+        String how = own.name
+                + (own.number > 0 ? " overwrote it" : own.end.isPresent() ? " didn't commit it" : " has timed out");
         own.values.stream()
                 .filter(value -> own.number == 0 || !own.writes.containsValue(value))
                 .forEach(value -> dead.add(new Dead(value, end(own), how)));
-        own.writes.forEach((key, value) ->
-                all.stream()
-                        .filter(it -> own.number > 0 && it.number > own.number)
-                        .filter(it -> it.writes.containsKey(key))
-                        .min(Comparator.comparingInt(it -> it.number))
-                        .ifPresent(next ->
-                                dead.add(new Dead(value, end(next), next.name + " overwrote it"))));
+        own.writes.forEach((key, value) -> all.stream()
+                .filter(it -> own.number > 0 && it.number > own.number)
+                .filter(it -> it.writes.containsKey(key))
+                .min(Comparator.comparingInt(it -> it.number))
+                .ifPresent(next -> dead.add(new Dead(value, end(next), next.name + " overwrote it"))));
         return dead.stream();
     }
 
@@ -91,9 +84,6 @@ final class OldVersions {
     }
 
     private static int end(Transaction transaction) {
-        return transaction
-                .end
-                .map(Answer::end)
-                .orElse(transaction.begin.end() + IsolationRules.LIFETIME);
+        return transaction.end.map(Answer::end).orElse(transaction.begin.end() + IsolationRules.LIFETIME);
     }
 }

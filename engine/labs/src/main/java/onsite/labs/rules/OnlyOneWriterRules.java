@@ -41,8 +41,9 @@ record OnlyOneWriterRules(int stage) implements Rules {
     @Override
     public Optional<Request> completed(Request planned, List<Answer> earlier) {
         String method = planned.method();
-        List<Answer> own =
-                earlier.stream().filter(it -> it.request().client() == planned.client()).toList();
+        List<Answer> own = earlier.stream()
+                .filter(it -> it.request().client() == planned.client())
+                .toList();
         Optional<Answer> grant = own.stream().filter(Leases::isGrant).findFirst();
         List<@Nullable Object> arguments = new ArrayList<>(planned.arguments());
         if (method.equals(ACQUIRE)) {
@@ -50,14 +51,12 @@ record OnlyOneWriterRules(int stage) implements Rules {
                 return Optional.empty();
             }
         } else if (!method.equals(READ)) {
-            if (grant.isEmpty()
-                    || (method.equals(RENEW) && own.stream().anyMatch(it -> it.is(RELEASE)))) {
+            if (grant.isEmpty() || (method.equals(RENEW) && own.stream().anyMatch(it -> it.is(RELEASE)))) {
                 return Optional.empty();
             }
             arguments.addFirst(grant.get().result());
         }
-        return Optional.of(
-                new Request(planned.at(), planned.client(), serverFor(method), method, arguments));
+        return Optional.of(new Request(planned.at(), planned.client(), serverFor(method), method, arguments));
     }
 
     static String serverFor(String method) {
@@ -103,27 +102,18 @@ record OnlyOneWriterRules(int stage) implements Rules {
 
     private static Optional<Mistake> malformed(Answer answer) {
         Object result = answer.result();
-        String expected =
-                switch (answer.request().method()) {
-                    case ACQUIRE ->
-                            (result instanceof Long token && token >= 0)
-                                    ? ""
-                                    : "a positive token or 0";
-                    case RENEW, WRITE -> result instanceof Boolean ? "" : "true or false";
-                    case READ -> result instanceof String ? "" : "a string";
-                    default -> "";
-                };
+        String expected = switch (answer.request().method()) {
+            case ACQUIRE -> (result instanceof Long token && token >= 0) ? "" : "a positive token or 0";
+            case RENEW, WRITE -> result instanceof Boolean ? "" : "true or false";
+            case READ -> result instanceof String ? "" : "a string";
+            default -> "";
+        };
         return expected.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Mistake.in(
-                                answer,
-                                "%s responds to %s with %s instead of %s."
-                                        .formatted(
-                                                answer.server(),
-                                                answer.request().method(),
-                                                Values.text(result),
-                                                expected)));
+                : Optional.of(Mistake.in(
+                        answer,
+                        "%s responds to %s with %s instead of %s."
+                                .formatted(answer.server(), answer.request().method(), Values.text(result), expected)));
     }
 
     /// One worker renews ten times and dies, and another one tries every 20 ms.

@@ -177,8 +177,7 @@ final class OnlyOneWriterStories {
         if (former.isEmpty()) {
             return;
         }
-        int worker =
-                random.nextBoolean() ? former.getLast() : former.get(random.nextInt(former.size()));
+        int worker = random.nextBoolean() ? former.getLast() : former.get(random.nextInt(former.size()));
         switch (random.nextInt(writes ? 5 : 2)) {
             case 0 -> ask(worker, RENEW);
             case 1 -> ask(worker, RELEASE);
@@ -188,10 +187,7 @@ final class OnlyOneWriterStories {
 
     private void write(int worker) {
         if (writes) {
-            ask(
-                    worker,
-                    WRITE,
-                    "draft " + (repeatsTexts && random.nextBoolean() ? drafts : ++drafts));
+            ask(worker, WRITE, "draft " + (repeatsTexts && random.nextBoolean() ? drafts : ++drafts));
         }
     }
 
@@ -215,7 +211,6 @@ final class OnlyOneWriterStories {
     }
 
     private void ask(int client, String method, Object... arguments) {
-        requests.add(
-                Request.of(at, client, OnlyOneWriterRules.serverFor(method), method, arguments));
+        requests.add(Request.of(at, client, OnlyOneWriterRules.serverFor(method), method, arguments));
     }
 }

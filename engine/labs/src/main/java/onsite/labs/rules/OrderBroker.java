@@ -81,8 +81,7 @@ final class OrderBroker implements Service {
         } else if (turn.is("ack")) {
             Long id = tags.get(turn.number(1));
             if (id != null && queue.acknowledge(id)) {
-                events.add(
-                        new Event(turn.now(), Step.ACKNOWLEDGED, String.valueOf(open.remove(id))));
+                events.add(new Event(turn.now(), Step.ACKNOWLEDGED, String.valueOf(open.remove(id))));
             }
         } else if (turn.is(SIZE) && turn.text(0).startsWith("c")) {
             turn.reply(turn.text(0), open.size());
@@ -117,13 +116,7 @@ final class OrderBroker implements Service {
             Step step = each.redelivered() ? Step.REDELIVERED : Step.DELIVERED;
             events.add(new Event(turn.now(), step, each.body()));
             String[] order = each.body().split(" ", 2);
-            turn.send(
-                    WAREHOUSE,
-                    "deliver",
-                    tag,
-                    Long.valueOf(order[0]),
-                    order[1],
-                    each.redelivered());
+            turn.send(WAREHOUSE, "deliver", tag, Long.valueOf(order[0]), order[1], each.redelivered());
             turn.after(ACK_MILLISECONDS_MAX, "timeOut", tag);
         }
     }

@@ -23,16 +23,12 @@ record PartitionedLogModel(Downtime downtime, int stage) {
     /// How many milliseconds n1 may be late in ending that.
     static final int SLACK = 250;
 
-    static final State EMPTY =
-            new State(Collections.nCopies(Fetched.PARTITIONS, List.of()), Map.of(), Map.of());
+    static final State EMPTY = new State(Collections.nCopies(Fetched.PARTITIONS, List.of()), Map.of(), Map.of());
 
     private static final int BATCH = 5;
 
     /// @param keys the partition of each
-    record State(
-            List<List<String>> partitions,
-            Map<String, Integer> keys,
-            Map<String, ConsumerGroup> groups) {
+    record State(List<List<String>> partitions, Map<String, Integer> keys, Map<String, ConsumerGroup> groups) {
         State appended(int partition, String key, String value) {
             var values = new ArrayList<>(partitions.get(partition));
             values.add(value);
@@ -68,29 +64,22 @@ record PartitionedLogModel(Downtime downtime, int stage) {
         String value = Replies.argument(answer, 1);
         Integer home = state.keys.get(key);
         if (!answer.isOk()) {
-            return Next.anyOf(
-                    IntStream.range(0, Fetched.PARTITIONS)
-                            .filter(it -> home == null || home == it)
-                            .mapToObj(it -> state.appended(it, key, value))
-                            .toList());
+            return Next.anyOf(IntStream.range(0, Fetched.PARTITIONS)
+                    .filter(it -> home == null || home == it)
+                    .mapToObj(it -> state.appended(it, key, value))
+                    .toList());
         }
         Fetched position = Fetched.position(answer).orElseThrow();
         int partition = position.partition();
         if (home != null && home != partition) {
-            return Next.wrong(
-                    "The key %s goes to partition %d, although its earlier values are in partition %d."
-                            .formatted(Values.text(key), partition, home));
+            return Next.wrong("The key %s goes to partition %d, although its earlier values are in partition %d."
+                    .formatted(Values.text(key), partition, home));
         }
         int length = state.partitions.get(partition).size();
         return position.offset() == length
                 ? Next.of(state.appended(partition, key, value))
-                : Next.wrong(
-                        "%s gets offset %d, although partition %d had %s before it."
-                                .formatted(
-                                        Values.text(value),
-                                        position.offset(),
-                                        partition,
-                                        Checks.count(length, "value")));
+                : Next.wrong("%s gets offset %d, although partition %d had %s before it."
+                        .formatted(Values.text(value), position.offset(), partition, Checks.count(length, "value")));
     }
 
     /// Also for a poll that a crash interrupts: it may have taken the consumer's partitions.
@@ -105,8 +94,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
     }
 
     private boolean isOut(Member member, Answer answer) {
-        return (stage > 2 && answer.start() > member.end() + SESSION + SLACK)
-                || hasCrashedSince(member, answer);
+        return (stage > 2 && answer.start() > member.end() + SESSION + SLACK) || hasCrashedSince(member, answer);
     }
 
     /// A reply takes a millisecond, and so does a request.
@@ -118,9 +106,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
         String consumer = Replies.argument(answer, 1);
         List<Fetched> entries = Fetched.all(answer).orElseThrow();
         if (stage == 1 && entries.size() < Fetched.PARTITIONS) {
-            return Next.wrong(
-                    "%s's poll returns %d of the 4 partitions."
-                            .formatted(consumer, entries.size()));
+            return Next.wrong("%s's poll returns %d of the 4 partitions.".formatted(consumer, entries.size()));
         }
         ConsumerGroup group = state.group(answer);
         boolean changes = !group.members().containsKey(consumer);
@@ -133,9 +119,8 @@ record PartitionedLogModel(Downtime downtime, int stage) {
             if (owner.isPresent()) {
                 Member former = owner.get().getValue();
                 if (!mayBeOut(former, answer)) {
-                    return Next.wrong(
-                            "%s gets partition %d, although %s still owns it."
-                                    .formatted(consumer, entry.partition(), owner.get().getKey()));
+                    return Next.wrong("%s gets partition %d, although %s still owns it."
+                            .formatted(consumer, entry.partition(), owner.get().getKey()));
                 }
                 group = group.with(owner.get().getKey(), former.without(entry.partition()));
             }
@@ -148,10 +133,8 @@ record PartitionedLogModel(Downtime downtime, int stage) {
         group = group.with(consumer, new Member(answer.start(), answer.end(), owned));
         group = changes ? group.unsettled() : group.polledBy(consumer);
         return group.unfairness()
-                .map(it ->
-                        Next.<State>wrong(
-                                "The members of %s haven't changed for three rounds, but %s."
-                                        .formatted(Replies.argument(answer, 0), it)))
+                .map(it -> Next.<State>wrong("The members of %s haven't changed for three rounds, but %s."
+                        .formatted(Replies.argument(answer, 0), it)))
                 .orElse(Next.of(state.with(answer, group)));
     }
 
@@ -159,17 +142,13 @@ record PartitionedLogModel(Downtime downtime, int stage) {
         String consumer = Replies.argument(answer, 1);
         int offset = state.group(answer).offset(entry.partition());
         if (entry.offset() != offset) {
-            return Optional.of(
-                    "%s gets partition %d from offset %d on, although %s is at offset %d."
-                            .formatted(
-                                    consumer,
-                                    entry.partition(),
-                                    entry.offset(),
-                                    Replies.argument(answer, 0),
-                                    offset));
+            return Optional.of("%s gets partition %d from offset %d on, although %s is at offset %d."
+                    .formatted(consumer, entry.partition(), entry.offset(), Replies.argument(answer, 0), offset));
         }
-        List<String> next =
-                state.partitions.get(entry.partition()).stream().skip(offset).limit(BATCH).toList();
+        List<String> next = state.partitions.get(entry.partition()).stream()
+                .skip(offset)
+                .limit(BATCH)
+                .toList();
         if (next.equals(entry.values())) {
             return Optional.empty();
         }
@@ -203,11 +182,10 @@ record PartitionedLogModel(Downtime downtime, int stage) {
         String done = "%s's “done” for partition %d, although".formatted(consumer, partition);
         boolean counts = !answer.isOk() || Replies.isTrue(answer);
         if (member == null || !member.partitions().contains(partition)) {
-            String why =
-                    group.owner(partition)
-                            .filter(it -> !isOut(it.getValue(), answer))
-                            .map(it -> it.getKey() + " owns it")
-                            .orElse(consumer + " no longer owns it");
+            String why = group.owner(partition)
+                    .filter(it -> !isOut(it.getValue(), answer))
+                    .map(it -> it.getKey() + " owns it")
+                    .orElse(consumer + " no longer owns it");
             return counts ? Next.wrong("n1 accepts " + done + " " + why + ".") : Next.of(state);
         }
         if (!counts) {
@@ -217,8 +195,7 @@ record PartitionedLogModel(Downtime downtime, int stage) {
         }
         if (isOut(member, answer)) {
             String since = hasCrashedSince(member, answer) ? "since the crash" : "for 2 seconds";
-            return Next.wrong(
-                    "n1 accepts %s %s hasn't polled %s.".formatted(done, consumer, since));
+            return Next.wrong("n1 accepts %s %s hasn't polled %s.".formatted(done, consumer, since));
         }
         return Next.of(state.with(answer, group.movedTo(partition, Replies.number(answer, 3))));
     }

@@ -14,8 +14,9 @@ final class Playback {
 
     /// @param story with at least one request, and none before 3 ms. Idle clients make them
     static Consumer<Script> of(Story story) {
-        List<Request> requests =
-                story.requests().stream().sorted(Comparator.comparingInt(Request::at)).toList();
+        List<Request> requests = story.requests().stream()
+                .sorted(Comparator.comparingInt(Request::at))
+                .toList();
         return script -> {
             story.faults().forEach(script::add);
             script.after(requests.getFirst().at() - 2, () -> ask(script, requests, 0, story));
@@ -28,9 +29,7 @@ final class Playback {
         if (place + 1 == requests.size()) {
             script.finish(story.last());
         } else {
-            script.after(
-                    requests.get(place + 1).at() - request.at(),
-                    () -> ask(script, requests, place + 1, story));
+            script.after(requests.get(place + 1).at() - request.at(), () -> ask(script, requests, place + 1, story));
         }
     }
 }

@@ -55,19 +55,17 @@ final class PossibleStates<S> {
 
     /// @param model also gets requests without a response, and returns what they may have done
     static <S> Optional<Mistake> check(Run run, S first, BiFunction<S, Answer, Next<S>> model) {
-        List<Answer> answers =
-                run.answers().stream()
-                        .filter(it -> it.outcome() != Answer.Outcome.REFUSED)
-                        .map(Downtime.of(run)::untilItsCrash)
-                        .sorted(Comparator.comparingInt(Answer::end))
-                        .toList();
+        List<Answer> answers = run.answers().stream()
+                .filter(it -> it.outcome() != Answer.Outcome.REFUSED)
+                .map(Downtime.of(run)::untilItsCrash)
+                .sorted(Comparator.comparingInt(Answer::end))
+                .toList();
         var possible = new PossibleStates<>(first, model);
         for (int i = 0; i < answers.size(); i++) {
             Answer ending = answers.get(i);
-            List<Answer> open =
-                    answers.subList(i, answers.size()).stream()
-                            .filter(it -> it.start() < ending.end())
-                            .toList();
+            List<Answer> open = answers.subList(i, answers.size()).stream()
+                    .filter(it -> it.start() < ending.end())
+                    .toList();
             if (!possible.end(ending, open)) {
                 run.leaveUndecided();
                 return Optional.empty();

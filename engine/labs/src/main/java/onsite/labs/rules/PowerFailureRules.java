@@ -112,8 +112,7 @@ record PowerFailureRules(int stage) implements StoreRules {
         int keys = 5 * KEYS;
         story.put(key(0, true), 90, 100);
         for (int next = batch; next <= keys; next += batch) {
-            IntStream.range(next - batch, next)
-                    .forEach(it -> story.put(key(it + 1, true), 90, 100));
+            IntStream.range(next - batch, next).forEach(it -> story.put(key(it + 1, true), 90, 100));
             IntStream.range(next - batch, next).forEach(it -> story.ask("remove", key(it, true)));
             if (next % KEYS == 0 && next < keys) {
                 story.restart();
@@ -144,16 +143,13 @@ record PowerFailureRules(int stage) implements StoreRules {
 
     @Override
     public boolean allows(Request request) {
-        return !request.method().equals("scan")
-                && request.client() <= (stage >= 5 ? CROWD : FEW_CLIENTS);
+        return !request.method().equals("scan") && request.client() <= (stage >= 5 ? CROWD : FEW_CLIENTS);
     }
 
     @Override
     public Stream<Optional<Mistake>> excesses(StoreCosts costs) {
         return Stream.of(
-                costs.writes(600, 4_000),
-                costs.files(8),
-                stage >= 3 ? costs.spaceByBytes(2, 4_000) : Optional.empty());
+                costs.writes(600, 4_000), costs.files(8), stage >= 3 ? costs.spaceByBytes(2, 4_000) : Optional.empty());
     }
 
     @Override
@@ -166,15 +162,13 @@ record PowerFailureRules(int stage) implements StoreRules {
         Story story = steady();
         var all = new ArrayList<Measurement>();
         all.add(Amplification.ofWrites(story));
-        all.add(
-                new Measurement(
-                        "Syncs per 100 writes",
-                        "",
-                        story,
-                        run ->
-                                100.0
-                                        * new StoreCosts(run).uses(DiskUse.Kind.SYNC).count()
-                                        / run.answers().size()));
+        all.add(new Measurement(
+                "Syncs per 100 writes",
+                "",
+                story,
+                run -> 100.0
+                        * new StoreCosts(run).uses(DiskUse.Kind.SYNC).count()
+                        / run.answers().size()));
         all.add(Measurements.responseTime(story));
         return all;
     }

@@ -35,7 +35,8 @@ final class PriceChecks {
         this.stage = stage;
         this.database = run.service(PriceDatabase.NAME, PriceDatabase.class);
         this.disruptions = Disruption.all(run);
-        this.changes = run.answers().stream().filter(it -> it.is(OldPriceRules.CHANGE)).toList();
+        this.changes =
+                run.answers().stream().filter(it -> it.is(OldPriceRules.CHANGE)).toList();
     }
 
     Optional<Mistake> firstMistake() {
@@ -67,22 +68,16 @@ final class PriceChecks {
         List<PriceDatabase.Version> all = database.versions(product);
         var seen = new HashSet<String>();
         for (PriceDatabase.Version version : all.subList(1, all.size())) {
-            boolean asked =
-                    changes.stream()
-                            .anyMatch(it ->
-                                    product(it).equals(product)
-                                            && price(it).equals(version.price()));
+            boolean asked = changes.stream()
+                    .anyMatch(it -> product(it).equals(product) && price(it).equals(version.price()));
             if (!asked || !seen.add(version.price())) {
-                return Optional.of(
-                        Mistake.at(
-                                version.at(),
-                                "The database sets %s to %s%s."
-                                        .formatted(
-                                                Values.text(product),
-                                                Values.text(version.price()),
-                                                asked
-                                                        ? " a second time"
-                                                        : ", which nobody asked for")));
+                return Optional.of(Mistake.at(
+                        version.at(),
+                        "The database sets %s to %s%s."
+                                .formatted(
+                                        Values.text(product),
+                                        Values.text(version.price()),
+                                        asked ? " a second time" : ", which nobody asked for")));
             }
         }
         return Optional.empty();
@@ -100,71 +95,55 @@ final class PriceChecks {
         }
         return prices(product(answer), answer.end()).contains(price(answer))
                 ? Optional.empty()
-                : Optional.of(
-                        Mistake.in(
-                                answer,
-                                "%s confirms the price %s, but the database doesn't have it."
-                                        .formatted(answer.server(), Values.text(price(answer)))));
+                : Optional.of(Mistake.in(
+                        answer,
+                        "%s confirms the price %s, but the database doesn't have it."
+                                .formatted(answer.server(), Values.text(price(answer)))));
     }
 
     /// One crash of another server is no excuse.
     private Optional<Mistake> unanswered(Answer answer) {
-        boolean excused =
-                disruptions.stream()
-                        .filter(it ->
-                                !it.is(Kind.CRASH) || it.fault().server().equals(answer.server()))
-                        .anyMatch(it -> it.touches(answer.start() - 1, answer.end()));
-        long crashes =
-                run.faults().stream()
-                        .filter(it -> it.kind() == Kind.CRASH)
-                        .filter(it ->
-                                it.at() >= answer.start() - AFTER_TROUBLE
-                                        && it.at() <= answer.end())
-                        .count();
+        boolean excused = disruptions.stream()
+                .filter(it -> !it.is(Kind.CRASH) || it.fault().server().equals(answer.server()))
+                .anyMatch(it -> it.touches(answer.start() - 1, answer.end()));
+        long crashes = run.faults().stream()
+                .filter(it -> it.kind() == Kind.CRASH)
+                .filter(it -> it.at() >= answer.start() - AFTER_TROUBLE && it.at() <= answer.end())
+                .count();
         if (excused || crashes > 1) {
             return Optional.empty();
         }
-        return Optional.of(
-                Mistake.in(
-                        answer,
-                        "%s is up and no message is late, but it %s client %d."
-                                .formatted(
-                                        answer.server(),
-                                        answer.outcome() == Answer.Outcome.REFUSED
-                                                ? "refuses"
-                                                : "doesn't respond to",
-                                        answer.request().client())));
+        return Optional.of(Mistake.in(
+                answer,
+                "%s is up and no message is late, but it %s client %d."
+                        .formatted(
+                                answer.server(),
+                                answer.outcome() == Answer.Outcome.REFUSED ? "refuses" : "doesn't respond to",
+                                answer.request().client())));
     }
 
     private Optional<Mistake> wrongPrice(Answer read) {
         String product = product(read);
         List<String> prices = prices(product, read.end());
         int version = read.result() instanceof String price ? prices.lastIndexOf(price) : -1;
-        String returns =
-                "%s returns %s for %s"
-                        .formatted(read.server(), Values.text(read.result()), product);
+        String returns = "%s returns %s for %s".formatted(read.server(), Values.text(read.result()), product);
         if (version < 0) {
-            return Optional.of(
-                    Mistake.in(read, returns + ", but the database hasn't had that price."));
+            return Optional.of(Mistake.in(read, returns + ", but the database hasn't had that price."));
         }
         for (Answer change : changes.reversed()) {
             if (change.isOk()
                     && change.before(read)
                     && product(change).equals(product)
                     && prices.indexOf(price(change)) > version) {
-                return Optional.of(
-                        Mistake.in(
-                                List.of(change, read),
-                                "%s after the change to %s was confirmed."
-                                        .formatted(returns, Values.text(price(change)))));
+                return Optional.of(Mistake.in(
+                        List.of(change, read),
+                        "%s after the change to %s was confirmed.".formatted(returns, Values.text(price(change)))));
             }
         }
         if (stage == 3
                 && version + 1 < prices.size()
                 && database.versions(product).get(version + 1).at() + STALE_MAX < read.start()) {
-            return Optional.of(
-                    Mistake.in(
-                            read, returns + ", which the database replaced over 10 seconds ago."));
+            return Optional.of(Mistake.in(read, returns + ", which the database replaced over 10 seconds ago."));
         }
         return Optional.empty();
     }
@@ -181,13 +160,10 @@ final class PriceChecks {
                 if (first.product().equals(second.product())
                         && (stage == 3 || gap >= TOGETHER)
                         && isCalm(first.product(), first.at(), second.at())) {
-                    return Optional.of(
-                            Mistake.at(
-                                    second.at(),
-                                    "The database is asked for %s twice within %d ms, although nothing has changed."
-                                            .formatted(
-                                                    Values.text(first.product()),
-                                                    Math.max(1, gap))));
+                    return Optional.of(Mistake.at(
+                            second.at(),
+                            "The database is asked for %s twice within %d ms, although nothing has changed."
+                                    .formatted(Values.text(first.product()), Math.max(1, gap))));
                 }
             }
         }
@@ -197,10 +173,8 @@ final class PriceChecks {
     private boolean isCalm(String product, int from, int to) {
         return disruptions.stream().noneMatch(it -> it.touches(from - AFTER_TROUBLE, to))
                 && run.answers().stream()
-                        .filter(it ->
-                                it.is(PriceCache.RESTART)
-                                        || (it.is(OldPriceRules.CHANGE)
-                                                && product(it).equals(product)))
+                        .filter(it -> it.is(PriceCache.RESTART)
+                                || (it.is(OldPriceRules.CHANGE) && product(it).equals(product)))
                         .noneMatch(it -> it.start() <= to && it.end() + AFTER_CHANGE >= from);
     }
 }

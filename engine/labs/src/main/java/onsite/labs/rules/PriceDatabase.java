@@ -28,10 +28,7 @@ final class PriceDatabase implements Service {
     /// The oldest first. Its place in the list is a version's number.
     List<Version> versions(String product) {
         return versions.computeIfAbsent(
-                product,
-                _ ->
-                        new ArrayList<>(
-                                List.of(new Version(0, FIRST_PRICES.getOrDefault(product, "")))));
+                product, _ -> new ArrayList<>(List.of(new Version(0, FIRST_PRICES.getOrDefault(product, "")))));
     }
 
     List<String> products() {
@@ -53,21 +50,14 @@ final class PriceDatabase implements Service {
             all.add(new Version(turn.now(), turn.text(3)));
             respond(turn, UPDATE_MILLISECONDS, "updated", turn.text(3), all.size() - 1);
         } else if (turn.is("respond")) {
-            turn.send(
-                    turn.text(0),
-                    turn.text(1),
-                    turn.text(2),
-                    turn.text(3),
-                    turn.text(4),
-                    turn.number(5));
+            turn.send(turn.text(0), turn.text(1), turn.text(2), turn.text(3), turn.text(4), turn.number(5));
         } else {
             throw turn.unknown();
         }
     }
 
     private static void respond(Turn turn, int after, String method, String price, int version) {
-        turn.after(
-                after, "respond", turn.text(0), method, turn.text(1), turn.text(2), price, version);
+        turn.after(after, "respond", turn.text(0), method, turn.text(1), turn.text(2), price, version);
     }
 
     @Override

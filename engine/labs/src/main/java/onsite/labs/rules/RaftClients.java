@@ -25,10 +25,9 @@ final class RaftClients {
     private static final List<String> USERS = List.of("ann", "ben");
 
     /// Words that no program writes to its disk for another reason.
-    private static final List<String> VALUES =
-            List.of(
-                    "mango", "lemon", "peach", "grape", "melon", "banana", "cherry", "papaya",
-                    "guava", "kiwi", "plum", "lychee");
+    private static final List<String> VALUES = List.of(
+            "mango", "lemon", "peach", "grape", "melon", "banana", "cherry", "papaya", "guava", "kiwi", "plum",
+            "lychee");
 
     /// A request without a time, a client or a server.
     record Wish(String method, List<Object> arguments) {
@@ -61,9 +60,7 @@ final class RaftClients {
 
     /// Mostly of the key that was written last.
     Wish read() {
-        return stage < RaftRules.STORE
-                ? QUESTION
-                : get(random.nextInt(4) == 0 ? anyKey() : written);
+        return stage < RaftRules.STORE ? QUESTION : get(random.nextInt(4) == 0 ? anyKey() : written);
     }
 
     Wish write() {
@@ -77,9 +74,7 @@ final class RaftClients {
         if (appends.isEmpty() || random.nextBoolean()) {
             return append();
         }
-        return random.nextBoolean()
-                ? appends.getLast()
-                : appends.get(random.nextInt(appends.size()));
+        return random.nextBoolean() ? appends.getLast() : appends.get(random.nextInt(appends.size()));
     }
 
     Wish put(String key) {
@@ -97,10 +92,9 @@ final class RaftClients {
         if (number == 0 || isTaken || random.nextBoolean()) {
             number += random.nextInt(4) == 0 ? 1 + random.nextInt(9) : 1;
         }
-        Object text =
-                !appends.isEmpty() && random.nextInt(6) == 0
-                        ? appends.getLast().arguments.get(1)
-                        : Character.toString('A' + appends.size() % 26);
+        Object text = !appends.isEmpty() && random.nextInt(6) == 0
+                ? appends.getLast().arguments.get(1)
+                : Character.toString('A' + appends.size() % 26);
         var wish = new Wish(APPEND, List.of(OTHER_KEY, text, user, number));
         appends.add(wish);
         latest.put(user, wish);
@@ -119,8 +113,7 @@ final class RaftClients {
         if (stage >= RaftRules.SNAPSHOTS && random.nextInt(4) == 0) {
             wishes.add(COMPACTION);
         }
-        wishes.forEach(wish ->
-                last.add(wish.request(0, 6, Requests.anyServer(random, RaftRules.SERVERS))));
+        wishes.forEach(wish -> last.add(wish.request(0, 6, Requests.anyServer(random, RaftRules.SERVERS))));
         if (random.nextInt(stage < RaftRules.STORE ? 2 : 8) == 0) {
             last.add(QUESTION.request(1_000, 7, Requests.anyServer(random, RaftRules.SERVERS)));
         }

@@ -46,14 +46,10 @@ final class RaftDirector {
 
     void begin() {
         scene.learnTimeout();
-        var plots =
-                new RaftPlots(
-                        scene,
-                        trouble,
-                        () -> {
-                            reignsLeft = 0;
-                            scene.elect(this::reign);
-                        });
+        var plots = new RaftPlots(scene, trouble, () -> {
+            reignsLeft = 0;
+            scene.elect(this::reign);
+        });
         int opening = hasStore() ? random.nextInt(20) : -1;
         if (opening == 0) {
             plots.figureEight();
@@ -67,9 +63,7 @@ final class RaftDirector {
             if (scene.chance(hasStore() ? 0.05 : 0.15)) {
                 script.add(Fault.of(Kind.SAME_LUCK, 0, trouble.some(100, 700), 0));
             }
-            scene.cutOff(
-                    trouble.shuffled(servers)
-                            .subList(0, scene.chance(0.5) ? 2 : random.nextInt(2)));
+            scene.cutOff(trouble.shuffled(servers).subList(0, scene.chance(0.5) ? 2 : random.nextInt(2)));
             election();
         }
     }
@@ -82,8 +76,7 @@ final class RaftDirector {
             trouble.crashWriter(servers, scene.timeouts(2, 3));
         }
         if (scene.out.size() < 2 && scene.chance(hasStore() ? 0.15 : 0.5)) {
-            trouble.delayVotes(
-                    trouble.others(scene.out), scene.timeouts(1.2, 2.4), RaftScene.ELECTION_MAX);
+            trouble.delayVotes(trouble.others(scene.out), scene.timeouts(1.2, 2.4), RaftScene.ELECTION_MAX);
         } else if (scene.chance(hasStore() ? 0.03 : 0.2)) {
             stalemate(2 + random.nextInt(2));
             return;
@@ -115,9 +108,7 @@ final class RaftDirector {
             scene.whenLogged(() -> fall(false));
         } else if (plan < 5) {
             scene.share(
-                    scene.anyOf(scene.chance(0.6) ? scene.fallen : servers),
-                    1 + random.nextInt(3),
-                    () -> fall(false));
+                    scene.anyOf(scene.chance(0.6) ? scene.fallen : servers), 1 + random.nextInt(3), () -> fall(false));
         } else if (plan < 6) {
             // Copies of these messages arrive right after the leader has confirmed something newer.
             int window = scene.timeouts(0.3, 0.7);
@@ -125,8 +116,7 @@ final class RaftDirector {
             script.after(window, () -> serve(1, true));
         } else {
             int requests = scene.chance(0.04) ? 15 : 1 + random.nextInt(3);
-            script.after(
-                    scene.chance(0.5) ? 0 : trouble.some(5, 100), () -> serve(requests, false));
+            script.after(scene.chance(0.5) ? 0 : trouble.some(5, 100), () -> serve(requests, false));
         }
     }
 
@@ -135,29 +125,20 @@ final class RaftDirector {
         if (scene.chance(crashes / 3)) {
             trouble.shuffled(servers)
                     .subList(0, 1 + random.nextInt(servers.size()))
-                    .forEach(it ->
-                            trouble.add(Kind.SLOW_DISK, 60, trouble.some(10, 100), List.of(it)));
+                    .forEach(it -> trouble.add(Kind.SLOW_DISK, 60, trouble.some(10, 100), List.of(it)));
         }
-        Request request =
-                scene.ask(
-                        scene.leader,
-                        requests == 1 && scene.chance(0.8)
-                                ? scene.clients.write()
-                                : scene.clients.any());
+        Request request = scene.ask(
+                scene.leader, requests == 1 && scene.chance(0.8) ? scene.clients.write() : scene.clients.any());
         if (requests > 1) {
             script.after(trouble.some(10, 80), () -> serve(requests - 1, sparesMessages));
             return;
         }
-        scene.whenEnded(
-                request,
-                250,
-                () -> {
-                    askOldLeaders(0.7);
-                    compact();
-                    script.after(
-                            sparesMessages || scene.chance(0.75) ? 0 : scene.timeouts(0.2, 1.5),
-                            () -> fall(sparesMessages));
-                });
+        scene.whenEnded(request, 250, () -> {
+            askOldLeaders(0.7);
+            compact();
+            script.after(
+                    sparesMessages || scene.chance(0.75) ? 0 : scene.timeouts(0.2, 1.5), () -> fall(sparesMessages));
+        });
     }
 
     /// Those who were out return when the entries that they need are gone, and the leader needs
@@ -165,27 +146,23 @@ final class RaftDirector {
     private void catchUp() {
         List<String> behind = scene.out;
         scene.write(1 + random.nextInt(3));
-        script.after(
-                100,
-                () -> {
-                    scene.ask(scene.leader, RaftClients.COMPACTION);
-                    scene.write(random.nextInt(2));
-                });
-        script.after(
-                150,
-                () -> {
-                    scene.cutOff(followers().subList(0, random.nextInt(3)));
-                    if (scene.chance(0.6)) {
-                        trouble.outOf(scene.leader, Kind.TWICE, 150, trouble.some(30, 300));
-                    }
-                    if (scene.chance(crashes)) {
-                        trouble.crashWriter(behind, scene.timeouts(1, 2));
-                    }
-                    script.when(
-                            scene::hasNewLeader,
-                            scene.timeouts(0.4, 1.5),
-                            () -> serve(1 + random.nextInt(3), scene.chance(0.3)));
-                });
+        script.after(100, () -> {
+            scene.ask(scene.leader, RaftClients.COMPACTION);
+            scene.write(random.nextInt(2));
+        });
+        script.after(150, () -> {
+            scene.cutOff(followers().subList(0, random.nextInt(3)));
+            if (scene.chance(0.6)) {
+                trouble.outOf(scene.leader, Kind.TWICE, 150, trouble.some(30, 300));
+            }
+            if (scene.chance(crashes)) {
+                trouble.crashWriter(behind, scene.timeouts(1, 2));
+            }
+            script.when(
+                    scene::hasNewLeader,
+                    scene.timeouts(0.4, 1.5),
+                    () -> serve(1 + random.nextInt(3), scene.chance(0.3)));
+        });
     }
 
     private void fall(boolean sparesMessages) {
@@ -201,10 +178,7 @@ final class RaftDirector {
             return;
         }
         scene.fallen.add(leader);
-        String second =
-                scene.chance(0.75)
-                        ? scene.anyOf(trouble.others(scene.fallen))
-                        : scene.anyBut(leader);
+        String second = scene.chance(0.75) ? scene.anyOf(trouble.others(scene.fallen)) : scene.anyBut(leader);
         boolean isAlone = scene.chance(0.25);
         scene.cutOff(isAlone ? List.of() : List.of(second));
         scene.out = isAlone ? List.of(leader) : List.of(leader, second);
@@ -234,22 +208,16 @@ final class RaftDirector {
 
     private void powerFails() {
         if (scene.chance(crashes)) {
-            List<String> some =
-                    trouble.shuffled(scene.chance(0.5) ? trouble.others(scene.out) : servers);
-            List<String> hit =
-                    some.subList(0, scene.chance(0.7) ? some.size() : 1 + random.nextInt(2));
-            script.after(
-                    scene.chance(0.6) ? 0 : trouble.some(3, 300),
-                    () -> trouble.crash(hit, trouble.some(3, 60)));
+            List<String> some = trouble.shuffled(scene.chance(0.5) ? trouble.others(scene.out) : servers);
+            List<String> hit = some.subList(0, scene.chance(0.7) ? some.size() : 1 + random.nextInt(2));
+            script.after(scene.chance(0.6) ? 0 : trouble.some(3, 300), () -> trouble.crash(hit, trouble.some(3, 60)));
         }
     }
 
     private void compact() {
         if (scene.chance(compactions)) {
             double share = scene.chance(0.5) ? 1 : 0.4;
-            servers.stream()
-                    .filter(_ -> scene.chance(share))
-                    .forEach(it -> scene.ask(it, RaftClients.COMPACTION));
+            servers.stream().filter(_ -> scene.chance(share)).forEach(it -> scene.ask(it, RaftClients.COMPACTION));
         }
     }
 
@@ -262,19 +230,16 @@ final class RaftDirector {
     /// Waiting for the servers to settle down takes as long as the rest, so only some stories do.
     private void finish() {
         boolean settles = reignsLeft == 0 || scene.chance(0.5);
-        scene.whenEnded(
-                scene.ask(scene.leader, scene.clients.read()),
-                150,
-                () -> {
-                    askOldLeaders(0.3);
-                    compact();
-                    trouble.heal();
-                    if (settles && scene.chance(0.5)) {
-                        trouble.kill(scene.leader);
-                        trouble.kill(scene.anyBut(scene.leader));
-                    }
-                    scene.write(1);
-                    script.finish(settles ? scene.clients.last() : List.of());
-                });
+        scene.whenEnded(scene.ask(scene.leader, scene.clients.read()), 150, () -> {
+            askOldLeaders(0.3);
+            compact();
+            trouble.heal();
+            if (settles && scene.chance(0.5)) {
+                trouble.kill(scene.leader);
+                trouble.kill(scene.anyBut(scene.leader));
+            }
+            scene.write(1);
+            script.finish(settles ? scene.clients.last() : List.of());
+        });
     }
 }

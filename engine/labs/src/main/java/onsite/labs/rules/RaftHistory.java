@@ -42,26 +42,17 @@ record RaftHistory(Run run) {
             return onlyReads(operation)
                     ? "read %s = %s".formatted(operation.key(), Values.text(operation.result()))
                     : "got %s for appending %s"
-                            .formatted(
-                                    Values.text(operation.result()),
-                                    Values.text(operation.argument()));
+                            .formatted(Values.text(operation.result()), Values.text(operation.argument()));
         }
     }
 
     Optional<Mistake> wrong() {
-        List<Answer> reads =
-                run.answers().stream()
-                        .filter(it ->
-                                it.isOk()
-                                        && (it.is(RaftClients.GET)
-                                                || (it.is(RaftClients.APPEND) && !isStale(it))))
-                        .toList();
+        List<Answer> reads = run.answers().stream()
+                .filter(it -> it.isOk() && (it.is(RaftClients.GET) || (it.is(RaftClients.APPEND) && !isStale(it))))
+                .toList();
         return reads.stream()
-                .flatMap(read ->
-                        noString(read)
-                                .or(() -> otherResponse(read, reads))
-                                .or(() -> miscounted(read))
-                                .stream())
+                .flatMap(
+                        read -> noString(read).or(() -> otherResponse(read, reads)).or(() -> miscounted(read)).stream())
                 .findFirst()
                 .or(() -> outOfOrder(reads));
     }
@@ -69,106 +60,80 @@ record RaftHistory(Run run) {
     /// Whether its user had gone on to a higher number before it ended.
     boolean isStale(Answer append) {
         return appendsOfUser(append).stream()
-                .anyMatch(it ->
-                        number(it) > number(append) && it.startPosition() < append.endPosition());
+                .anyMatch(it -> number(it) > number(append) && it.startPosition() < append.endPosition());
     }
 
     /// Whether its user sent nothing else meanwhile.
     boolean isAwaited(Answer append) {
         return !isStale(append)
                 && appendsOfUser(append).stream()
-                        .allMatch(it ->
-                                it.equals(append)
-                                        || it.endPosition() < append.startPosition()
-                                        || append.endPosition() < it.startPosition());
+                        .allMatch(it -> it.equals(append)
+                                || it.endPosition() < append.startPosition()
+                                || append.endPosition() < it.startPosition());
     }
 
     private List<Answer> appendsOfUser(Answer append) {
         return run.answers().stream()
-                .filter(it ->
-                        it.is(RaftClients.APPEND) && argument(it, 2).equals(argument(append, 2)))
+                .filter(it -> it.is(RaftClients.APPEND) && argument(it, 2).equals(argument(append, 2)))
                 .toList();
     }
 
     private static Optional<Mistake> noString(Answer read) {
-        return read.result() instanceof String
-                        || (read.result() == null && read.is(RaftClients.GET))
+        return read.result() instanceof String || (read.result() == null && read.is(RaftClients.GET))
                 ? Optional.empty()
-                : Optional.of(
-                        Mistake.in(
-                                read,
-                                "%s responds to %s with %s instead of the value of %s."
-                                        .formatted(
-                                                read.server(),
-                                                read.request().method(),
-                                                Values.text(read.result()),
-                                                key(read))));
+                : Optional.of(Mistake.in(
+                        read,
+                        "%s responds to %s with %s instead of the value of %s."
+                                .formatted(
+                                        read.server(),
+                                        read.request().method(),
+                                        Values.text(read.result()),
+                                        key(read))));
     }
 
     private static Optional<Mistake> otherResponse(Answer copy, List<Answer> reads) {
         String user = argument(copy, 2);
         return reads.stream()
-                .filter(it ->
-                        copy.is(RaftClients.APPEND)
-                                && it.request().arguments().equals(copy.request().arguments()))
+                .filter(it -> copy.is(RaftClients.APPEND)
+                        && it.request().arguments().equals(copy.request().arguments()))
                 .findFirst()
                 .filter(first -> !value(first).equals(value(copy)))
-                .map(first ->
-                        Mistake.in(
-                                List.of(first, copy),
-                                "%s's append number %d returns %s, but a copy of it returns %s."
-                                        .formatted(
-                                                user.substring(0, 1).toUpperCase(Locale.ROOT)
-                                                        + user.substring(1),
-                                                number(copy),
-                                                Values.text(first.result()),
-                                                Values.text(copy.result()))));
+                .map(first -> Mistake.in(
+                        List.of(first, copy),
+                        "%s's append number %d returns %s, but a copy of it returns %s."
+                                .formatted(
+                                        user.substring(0, 1).toUpperCase(Locale.ROOT) + user.substring(1),
+                                        number(copy),
+                                        Values.text(first.result()),
+                                        Values.text(copy.result()))));
     }
 
     /// Appends have capital letters and puts don't, so most mistakes can be told by counting.
     private Optional<Mistake> miscounted(Answer read) {
-        List<Answer> earlier =
-                run.answers().stream()
-                        .filter(it -> key(it).equals(key(read)) && !read.before(it))
-                        .toList();
-        boolean isComplete =
-                read.is(RaftClients.GET)
-                        && earlier.stream().noneMatch(it -> it.is(RaftClients.PUT));
+        List<Answer> earlier = run.answers().stream()
+                .filter(it -> key(it).equals(key(read)) && !read.before(it))
+                .toList();
+        boolean isComplete = read.is(RaftClients.GET) && earlier.stream().noneMatch(it -> it.is(RaftClients.PUT));
         for (Answer append : earlier) {
             if (!append.is(RaftClients.APPEND)) {
                 continue;
             }
             String text = argument(append, 1);
             long times = value(read).chars().filter(it -> it == text.charAt(0)).count();
-            long sent =
-                    earlier.stream()
-                            .filter(it -> it.is(RaftClients.APPEND) && argument(it, 1).equals(text))
-                            .map(it -> it.request().arguments())
-                            .distinct()
-                            .count();
-            boolean isLost =
-                    times == 0
-                            && isComplete
-                            && append.isOk()
-                            && append.before(read)
-                            && !isStale(append);
+            long sent = earlier.stream()
+                    .filter(it -> it.is(RaftClients.APPEND) && argument(it, 1).equals(text))
+                    .map(it -> it.request().arguments())
+                    .distinct()
+                    .count();
+            boolean isLost = times == 0 && isComplete && append.isOk() && append.before(read) && !isStale(append);
             if (times > sent || isLost) {
                 String how =
-                        isLost
-                                ? "was confirmed"
-                                : sent == 1
-                                        ? "was appended once"
-                                        : "was appended " + sent + " times";
-                return Optional.of(
-                        Mistake.in(
-                                List.of(append, read),
-                                "%s %s, but %s returns %s = %s."
-                                        .formatted(
-                                                Values.text(text),
-                                                how,
-                                                read.server(),
-                                                key(read),
-                                                Values.text(value(read)))));
+                        isLost ? "was confirmed" : sent == 1 ? "was appended once" : "was appended " + sent + " times";
+                return Optional.of(Mistake.in(
+                        List.of(append, read),
+                        "%s %s, but %s returns %s = %s."
+                                .formatted(
+                                        Values.text(text), how, read.server(), key(read), Values.text(value(read)))));
             }
         }
         return Optional.empty();
@@ -189,16 +154,14 @@ record RaftHistory(Run run) {
         copies.values().stream()
                 .map(all -> merged(all, reads))
                 .filter(it ->
-                        it.isOk()
-                                || reads.stream()
-                                        .anyMatch(read -> value(read).contains(argument(it, 1))))
+                        it.isOk() || reads.stream().anyMatch(read -> value(read).contains(argument(it, 1))))
                 .forEach(operations::add);
-        List<String> appended =
-                operations.stream()
-                        .filter(it -> it.is(RaftClients.APPEND))
-                        .map(RaftHistory::key)
-                        .toList();
-        List<Answer> plain = operations.stream().filter(it -> !appended.contains(key(it))).toList();
+        List<String> appended = operations.stream()
+                .filter(it -> it.is(RaftClients.APPEND))
+                .map(RaftHistory::key)
+                .toList();
+        List<Answer> plain =
+                operations.stream().filter(it -> !appended.contains(key(it))).toList();
         operations.removeAll(plain);
         return Checks.linearizable(run, plain, "kv", RaftHistory::operation)
                 .or(() -> Checks.linearizable(run, operations, new Text(), RaftHistory::operation))
@@ -213,8 +176,9 @@ record RaftHistory(Run run) {
     }
 
     private static Answer merged(List<Answer> copies, List<Answer> reads) {
-        Answer first =
-                copies.stream().min(Comparator.comparingInt(Answer::startPosition)).orElseThrow();
+        Answer first = copies.stream()
+                .min(Comparator.comparingInt(Answer::startPosition))
+                .orElseThrow();
         Answer last = copies.stream().filter(reads::contains).findFirst().orElse(first);
         return new Answer(
                 last.request(),

@@ -34,9 +34,7 @@ record RaftLogs(Run run) {
 
     /// The term or the index; -1 if it has none.
     static long number(Note note) {
-        return !note.details().isEmpty() && note.details().getFirst() instanceof Long number
-                ? number
-                : -1;
+        return !note.details().isEmpty() && note.details().getFirst() instanceof Long number ? number : -1;
     }
 
     /// The key and the value of an entry that's applied.
@@ -49,30 +47,23 @@ record RaftLogs(Run run) {
     /// The earliest mistake, which is closest to its cause.
     Optional<Mistake> wrong() {
         return malformed()
-                .or(() ->
-                        Stream.of(
-                                        wrongLeader(),
-                                        differentEntries(),
-                                        outOfOrder(),
-                                        tooFewCopies(),
-                                        appliedTwice())
-                                .flatMap(Optional::stream)
-                                .min(Comparator.comparingInt(Mistake::at)));
+                .or(() -> Stream.of(wrongLeader(), differentEntries(), outOfOrder(), tooFewCopies(), appliedTwice())
+                        .flatMap(Optional::stream)
+                        .min(Comparator.comparingInt(Mistake::at)));
     }
 
     private Optional<Mistake> malformed() {
         return notes(run, LEADS, APPLIES, RESTORES).stream()
                 .filter(it -> number(it) < 0)
                 .findFirst()
-                .map(it ->
-                        at(
-                                it,
-                                "%s logs %s with %s, but the %s has to come first."
-                                        .formatted(
-                                                it.server(),
-                                                it.event(),
-                                                Values.text(it.details()),
-                                                it.event().equals(LEADS) ? "term" : "index")));
+                .map(it -> at(
+                        it,
+                        "%s logs %s with %s, but the %s has to come first."
+                                .formatted(
+                                        it.server(),
+                                        it.event(),
+                                        Values.text(it.details()),
+                                        it.event().equals(LEADS) ? "term" : "index")));
     }
 
     private Optional<Mistake> wrongLeader() {
@@ -81,22 +72,15 @@ record RaftLogs(Run run) {
             String other = leaders.putIfAbsent(number(note), note.server());
             if (other != null && !other.equals(note.server())) {
                 return Optional.of(
-                        at(
-                                note,
-                                "%s and %s both lead in term %d."
-                                        .formatted(other, note.server(), number(note))));
+                        at(note, "%s and %s both lead in term %d.".formatted(other, note.server(), number(note))));
             }
-            int since =
-                    hasFault(note.server(), Kind.PAUSE) || hasFault(note.server(), Kind.SLOW_DISK)
-                            ? 1
-                            : Math.max(1, note.at() - COUNTING);
+            int since = hasFault(note.server(), Kind.PAUSE) || hasFault(note.server(), Kind.SLOW_DISK)
+                    ? 1
+                    : Math.max(1, note.at() - COUNTING);
             int reached = reached(note.server(), (from, to) -> isCut(from, to, since, note.at()));
             if (reached < RaftRules.MAJORITY) {
                 return Optional.of(
-                        at(
-                                note,
-                                "%s becomes the leader although it %s."
-                                        .formatted(note.server(), reaches(reached))));
+                        at(note, "%s becomes the leader although it %s.".formatted(note.server(), reaches(reached))));
             }
         }
         return Optional.empty();
@@ -108,16 +92,10 @@ record RaftLogs(Run run) {
             Note other = entries.putIfAbsent(number(note), note);
             if (other != null && !other.details().equals(note.details())) {
                 String who = other.server().equals(note.server()) ? "later, it" : note.server();
-                return Optional.of(
-                        at(
-                                note,
-                                "At index %d, %s applies %s, but %s applies %s."
-                                        .formatted(
-                                                number(note),
-                                                other.server(),
-                                                entry(other),
-                                                who,
-                                                entry(note))));
+                return Optional.of(at(
+                        note,
+                        "At index %d, %s applies %s, but %s applies %s."
+                                .formatted(number(note), other.server(), entry(other), who, entry(note))));
             }
         }
         return Optional.empty();
@@ -128,18 +106,11 @@ record RaftLogs(Run run) {
         for (Note note : notes(run, APPLIES, RESTORES)) {
             Note before = latest.put(note.server(), note);
             boolean applies = note.event().equals(APPLIES);
-            if (before != null
-                    && number(note) < number(before) + (applies ? 1 : 0)
-                    && !crashesBetween(before, note)) {
-                return Optional.of(
-                        at(
-                                note,
-                                "%s %s index %d although it's already at index %d."
-                                        .formatted(
-                                                note.server(),
-                                                note.event(),
-                                                number(note),
-                                                number(before))));
+            if (before != null && number(note) < number(before) + (applies ? 1 : 0) && !crashesBetween(before, note)) {
+                return Optional.of(at(
+                        note,
+                        "%s %s index %d although it's already at index %d."
+                                .formatted(note.server(), note.event(), number(note), number(before))));
             }
         }
         return Optional.empty();
@@ -147,10 +118,7 @@ record RaftLogs(Run run) {
 
     private boolean crashesBetween(Note first, Note second) {
         return run.faults().stream()
-                .anyMatch(it ->
-                        it.hits(Kind.CRASH, first.server())
-                                && first.at() <= it.at()
-                                && it.at() <= second.at());
+                .anyMatch(it -> it.hits(Kind.CRASH, first.server()) && first.at() <= it.at() && it.at() <= second.at());
     }
 
     private Optional<Mistake> tooFewCopies() {
@@ -158,21 +126,14 @@ record RaftLogs(Run run) {
             if (!put.isOk()) {
                 continue;
             }
-            int reached =
-                    reached(
-                            put.server(),
-                            (from, to) ->
-                                    isCut(from, to, put.start(), put.end())
-                                            || isLost(from, to, put));
+            int reached = reached(
+                    put.server(), (from, to) -> isCut(from, to, put.start(), put.end()) || isLost(from, to, put));
             if (reached < RaftRules.MAJORITY) {
-                return Optional.of(
-                        Mistake.in(
-                                put,
-                                "%s confirms %s although it %s."
-                                        .formatted(
-                                                put.server(),
-                                                assignment(put.request().arguments()),
-                                                reaches(reached))));
+                return Optional.of(Mistake.in(
+                        put,
+                        "%s confirms %s although it %s."
+                                .formatted(
+                                        put.server(), assignment(put.request().arguments()), reaches(reached))));
             }
         }
         return Optional.empty();
@@ -183,11 +144,10 @@ record RaftLogs(Run run) {
         for (Note note : notes(run, APPLIES)) {
             Note other = first.putIfAbsent(written(note), note);
             if (other != null && number(other) != number(note) && isPutOnce(written(note))) {
-                return Optional.of(
-                        at(
-                                note,
-                                "A client puts %s once, but it's applied at index %d and at index %d."
-                                        .formatted(entry(note), number(other), number(note))));
+                return Optional.of(at(
+                        note,
+                        "A client puts %s once, but it's applied at index %d and at index %d."
+                                .formatted(entry(note), number(other), number(note))));
             }
         }
         return Optional.empty();
@@ -196,18 +156,19 @@ record RaftLogs(Run run) {
     /// Only if nothing goes wrong, because then no old entry can come back from another server.
     Optional<Mistake> leftOnDisk() {
         for (Answer compact : run.answers()) {
-            if (!compact.is(RaftClients.COMPACT) || !compact.isOk() || !run.faults().isEmpty()) {
+            if (!compact.is(RaftClients.COMPACT)
+                    || !compact.isOk()
+                    || !run.faults().isEmpty()) {
                 continue;
             }
             Map<String, String> files = run.files(compact.server());
             for (String value : overwritten(compact.server(), compact.start())) {
                 var word = Pattern.compile("(?<![a-z0-9])" + Pattern.quote(value) + "(?![a-z0-9])");
                 if (files.values().stream().anyMatch(text -> word.matcher(text).find())) {
-                    return Optional.of(
-                            Mistake.in(
-                                    compact,
-                                    "%s has compacted its log, but the overwritten value %s is still on its disk."
-                                            .formatted(compact.server(), Values.text(value))));
+                    return Optional.of(Mistake.in(
+                            compact,
+                            "%s has compacted its log, but the overwritten value %s is still on its disk."
+                                    .formatted(compact.server(), Values.text(value))));
                 }
             }
         }
@@ -230,7 +191,9 @@ record RaftLogs(Run run) {
 
     private boolean isPutOnce(List<?> written) {
         return written.size() == 2
-                && puts().stream().filter(it -> it.request().arguments().equals(written)).count()
+                && puts().stream()
+                                .filter(it -> it.request().arguments().equals(written))
+                                .count()
                         == 1;
     }
 
@@ -253,18 +216,16 @@ record RaftLogs(Run run) {
 
     private boolean isCut(String one, String other, int from, int to) {
         return run.faults().stream()
-                .anyMatch(it ->
-                        it.kind() == Kind.CUT
-                                && it.servers().contains(one) != it.servers().contains(other)
-                                && covers(it, from, to));
+                .anyMatch(it -> it.kind() == Kind.CUT
+                        && it.servers().contains(one) != it.servers().contains(other)
+                        && covers(it, from, to));
     }
 
     private boolean isLost(String from, String to, Answer during) {
         return run.faults().stream()
-                .anyMatch(it ->
-                        it.kind() == Kind.LOST
-                                && it.servers().equals(List.of(from, to))
-                                && covers(it, during.start(), during.end()));
+                .anyMatch(it -> it.kind() == Kind.LOST
+                        && it.servers().equals(List.of(from, to))
+                        && covers(it, during.start(), during.end()));
     }
 
     private boolean covers(Fault fault, int from, int to) {

@@ -13,22 +13,14 @@ record RaftPlots(RaftScene scene, RaftTrouble trouble, Runnable then) {
     /// Figure 8 of the paper. Two leaders each keep an entry to themselves. The first returns and
     /// copies its entry to a majority, and then the second returns.
     void figureEight() {
-        scene.elect(() ->
-                keepsToItself(first ->
-                        scene.elect(() ->
-                                keepsToItself(second -> {
-                                    scene.cutOff(List.of(second, scene.anyBut(first, second)));
-                                    scene.elect(() ->
-                                            scene.whenLogged(() -> {
-                                                scene.fallen.add(scene.leader);
-                                                scene.cutOff(
-                                                        List.of(
-                                                                scene.leader,
-                                                                scene.anyBut(
-                                                                        scene.leader, second)));
-                                                then.run();
-                                            }));
-                                }))));
+        scene.elect(() -> keepsToItself(first -> scene.elect(() -> keepsToItself(second -> {
+            scene.cutOff(List.of(second, scene.anyBut(first, second)));
+            scene.elect(() -> scene.whenLogged(() -> {
+                scene.fallen.add(scene.leader);
+                scene.cutOff(List.of(scene.leader, scene.anyBut(scene.leader, second)));
+                then.run();
+            }));
+        }))));
     }
 
     private void keepsToItself(Consumer<String> next) {
@@ -47,16 +39,12 @@ record RaftPlots(RaftScene scene, RaftTrouble trouble, Runnable then) {
             String first = scene.leader;
             String follower = scene.anyBut(first);
             scene.fallen.add(first);
-            scene.share(
-                    follower,
-                    4,
-                    () -> {
-                        if (scene.chance(0.6)) {
-                            trouble.link(Kind.LATE, scene.timeouts(1.5, 3), follower, first);
-                        }
-                        scene.elect(() ->
-                                scene.share(first, 1, () -> leadsAgain(scene.leader, follower)));
-                    });
+            scene.share(follower, 4, () -> {
+                if (scene.chance(0.6)) {
+                    trouble.link(Kind.LATE, scene.timeouts(1.5, 3), follower, first);
+                }
+                scene.elect(() -> scene.share(first, 1, () -> leadsAgain(scene.leader, follower)));
+            });
         });
     }
 
@@ -74,39 +62,20 @@ record RaftPlots(RaftScene scene, RaftTrouble trouble, Runnable then) {
     /// A leader hears from its followers only when it has long been replaced, and a client waits
     /// for it to respond to a read.
     void oldNews() {
-        scene.elect(() ->
-                scene.script.after(
-                        80,
-                        () -> {
-                            String old = scene.leader;
-                            trouble.into(
-                                    old,
-                                    Kind.LATE,
-                                    RaftScene.ELECTION_MAX,
-                                    scene.timeouts(1.8, 3.2));
-                            scene.ask(old, scene.clients.read());
-                            scene.script.after(
-                                    scene.timeouts(0.4, 0.8),
-                                    () -> {
-                                        scene.out = List.of(old);
-                                        scene.fallen.add(old);
-                                        trouble.mute(scene.out);
-                                        scene.elect(() ->
-                                                scene.whenEnded(
-                                                        scene.ask(
-                                                                scene.leader,
-                                                                scene.clients.write()),
-                                                        250,
-                                                        () ->
-                                                                scene.whenEnded(
-                                                                        scene.ask(
-                                                                                old,
-                                                                                scene.clients
-                                                                                        .read()),
-                                                                        500,
-                                                                        then)));
-                                    });
-                        }));
+        scene.elect(() -> scene.script.after(80, () -> {
+            String old = scene.leader;
+            trouble.into(old, Kind.LATE, RaftScene.ELECTION_MAX, scene.timeouts(1.8, 3.2));
+            scene.ask(old, scene.clients.read());
+            scene.script.after(scene.timeouts(0.4, 0.8), () -> {
+                scene.out = List.of(old);
+                scene.fallen.add(old);
+                trouble.mute(scene.out);
+                scene.elect(() -> scene.whenEnded(
+                        scene.ask(scene.leader, scene.clients.write()),
+                        250,
+                        () -> scene.whenEnded(scene.ask(old, scene.clients.read()), 500, then)));
+            });
+        }));
     }
 
     /// The first candidate's requests are slow. Before they arrive, another one wins the same term,
@@ -115,35 +84,21 @@ record RaftPlots(RaftScene scene, RaftTrouble trouble, Runnable then) {
         scene.cutOff(scene.chance(0.5) ? List.of(scene.anyBut()) : List.of());
         scene.script.after(
                 100,
-                () ->
-                        trouble.whenWriting(
-                                trouble.others(scene.out),
-                                scene.timeouts(5, 5),
-                                writers -> {
-                                    String slow = scene.anyOf(writers);
-                                    List<String> rest = trouble.others(List.of(slow));
-                                    trouble.outOf(
-                                            slow,
-                                            Kind.LATE,
-                                            2 * Run.SYNC_MILLISECONDS,
-                                            scene.timeouts(0.4, 0.9));
-                                    scene.elect(() -> {
-                                        trouble.heal();
-                                        trouble.add(
-                                                Kind.CUT,
-                                                compacts ? 45 : 10,
-                                                0,
-                                                List.of(scene.leader));
-                                        scene.out = List.of();
-                                        scene.fallen.add(scene.leader);
-                                        if (compacts) {
-                                            rest.forEach(
-                                                    it -> scene.ask(it, RaftClients.COMPACTION));
-                                        }
-                                        scene.script.after(
-                                                compacts ? 35 : 0, () -> trouble.crash(rest, 2));
-                                        then.run();
-                                    });
-                                }));
+                () -> trouble.whenWriting(trouble.others(scene.out), scene.timeouts(5, 5), writers -> {
+                    String slow = scene.anyOf(writers);
+                    List<String> rest = trouble.others(List.of(slow));
+                    trouble.outOf(slow, Kind.LATE, 2 * Run.SYNC_MILLISECONDS, scene.timeouts(0.4, 0.9));
+                    scene.elect(() -> {
+                        trouble.heal();
+                        trouble.add(Kind.CUT, compacts ? 45 : 10, 0, List.of(scene.leader));
+                        scene.out = List.of();
+                        scene.fallen.add(scene.leader);
+                        if (compacts) {
+                            rest.forEach(it -> scene.ask(it, RaftClients.COMPACTION));
+                        }
+                        scene.script.after(compacts ? 35 : 0, () -> trouble.crash(rest, 2));
+                        then.run();
+                    });
+                }));
     }
 }

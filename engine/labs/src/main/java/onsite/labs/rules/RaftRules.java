@@ -41,12 +41,7 @@ record RaftRules(int stage) implements Rules {
         int at = size % 4 == 0 ? RaftSettling.AFTER_THE_START : 250;
         for (int i = 0; i < size; i++) {
             at += Requests.pause(random);
-            requests.add(
-                    clients.any()
-                            .request(
-                                    at,
-                                    1 + random.nextInt(3),
-                                    Requests.anyServer(random, SERVERS)));
+            requests.add(clients.any().request(at, 1 + random.nextInt(3), Requests.anyServer(random, SERVERS)));
         }
         if (stage >= SNAPSHOTS && size % 4 == 0) {
             String server = Requests.anyServer(random, SERVERS);
@@ -75,8 +70,9 @@ record RaftRules(int stage) implements Rules {
 
     @Override
     public boolean isFair(Story story) {
-        List<Fault> crashes =
-                story.faults().stream().filter(it -> it.kind() == Fault.Kind.CRASH).toList();
+        List<Fault> crashes = story.faults().stream()
+                .filter(it -> it.kind() == Fault.Kind.CRASH)
+                .toList();
         long deaths = crashes.stream().filter(it -> it.until() == Fault.FOREVER).count();
         return deaths <= SERVERS - MAJORITY && (stage >= RESTARTS || deaths == crashes.size());
     }
@@ -108,18 +104,12 @@ record RaftRules(int stage) implements Rules {
 
     @Override
     public List<Measurement> measurements() {
-        var recovery =
-                new Measurement(
-                        "Time to replace a leader", "ms", silences(), RaftRules::replacement);
+        var recovery = new Measurement("Time to replace a leader", "ms", silences(), RaftRules::replacement);
         var clients = new RaftClients(stage, new Random(1));
         var requests = new ArrayList<Request>();
         for (int i = 0; i < 40; i++) {
             RaftClients.Wish wish = i % 2 == 0 ? clients.write() : clients.read();
-            requests.add(
-                    wish.request(
-                            RaftSettling.AFTER_THE_START + 50 * i,
-                            1 + i % 4,
-                            "n" + (1 + i % SERVERS)));
+            requests.add(wish.request(RaftSettling.AFTER_THE_START + 50 * i, 1 + i % 4, "n" + (1 + i % SERVERS)));
         }
         var story = new Story(SERVERS, 1, requests, List.of(), clients.last());
         return stage < STORE
@@ -130,10 +120,7 @@ record RaftRules(int stage) implements Rules {
                                 "",
                                 story,
                                 run -> 1_000.0 * run.network().messages() / run.now()))
-                : List.of(
-                        recovery,
-                        Measurements.messagesPerRequest(story),
-                        Measurements.responseTime(story));
+                : List.of(recovery, Measurements.messagesPerRequest(story), Measurements.responseTime(story));
     }
 
     /// One server after the other isn't heard, so it's the leader's turn at least once.
@@ -148,8 +135,7 @@ record RaftRules(int stage) implements Rules {
             }
             at += SILENCE;
         }
-        return new Story(
-                SERVERS, 1, List.of(RaftClients.QUESTION.request(at, 1, "n1")), faults, List.of());
+        return new Story(SERVERS, 1, List.of(RaftClients.QUESTION.request(at, 1, "n1")), faults, List.of());
     }
 
     /// The mean time from the start of a leader's silence to the next leader.

@@ -40,19 +40,13 @@ final class RaftScene {
 
     /// The first message tells how long servers wait.
     void learnTimeout() {
-        script.when(
-                () -> run.network().messages() > 0,
-                ELECTION_MAX,
-                () -> timeout = Math.max(timeout, run.now()));
+        script.when(() -> run.network().messages() > 0, ELECTION_MAX, () -> timeout = Math.max(timeout, run.now()));
     }
 
     /// Goes on with the old leader if no new one comes.
     void elect(Runnable then) {
         int since = run.now();
-        script.when(
-                () -> hasNewLeader() || (!fallen.isEmpty() && run.now() > since + 5 * timeout),
-                ELECTION_MAX,
-                then);
+        script.when(() -> hasNewLeader() || (!fallen.isEmpty() && run.now() > since + 5 * timeout), ELECTION_MAX, then);
     }
 
     boolean hasNewLeader() {
@@ -110,9 +104,7 @@ final class RaftScene {
 
     /// Any server if there's none to choose from.
     String anyOf(List<String> servers) {
-        return servers.isEmpty()
-                ? anyOf(run.servers())
-                : servers.get(random.nextInt(servers.size()));
+        return servers.isEmpty() ? anyOf(run.servers()) : servers.get(random.nextInt(servers.size()));
     }
 
     String anyBut(String... servers) {

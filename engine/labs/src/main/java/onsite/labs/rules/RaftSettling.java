@@ -33,9 +33,8 @@ record RaftSettling(Run run) {
         List<Answer> round = lastRound();
         return newLeader()
                 .or(this::flood)
-                .or(() ->
-                        unsettled(
-                                run.answers().stream().filter(it -> it.start() >= due()).toList()))
+                .or(() -> unsettled(
+                        run.answers().stream().filter(it -> it.start() >= due()).toList()))
                 .or(() -> start(round) >= due() ? behind(round) : Optional.empty());
     }
 
@@ -58,45 +57,35 @@ record RaftSettling(Run run) {
 
     private Optional<Mistake> newLeader() {
         return RaftLogs.notes(run, RaftLogs.LEADS).stream()
-                .filter(it ->
-                        isSmooth()
-                                && it.at() > AFTER_THE_START
-                                && !hasLed(it.server(), RaftLogs.number(it), AFTER_THE_START))
+                .filter(it -> isSmooth()
+                        && it.at() > AFTER_THE_START
+                        && !hasLed(it.server(), RaftLogs.number(it), AFTER_THE_START))
                 .findFirst()
-                .map(it ->
-                        Mistake.at(
-                                it.at(),
-                                sentence(
-                                        "there's still an election, which %s wins"
-                                                .formatted(it.server()))));
+                .map(it -> Mistake.at(
+                        it.at(), sentence("there's still an election, which %s wins".formatted(it.server()))));
     }
 
     private Optional<Mistake> flood() {
-        long allowed =
-                (long) MESSAGES_PER_SECOND * run.now() / 1_000
-                        + (long) MESSAGES_PER_REQUEST * run.answers().size();
+        long allowed = (long) MESSAGES_PER_SECOND * run.now() / 1_000
+                + (long) MESSAGES_PER_REQUEST * run.answers().size();
         return isSmooth() && run.now() >= AFTER_THE_START && run.network().messages() > allowed
-                ? Optional.of(
-                        Mistake.at(
-                                run.now(),
-                                "Nothing goes wrong, but your servers send %d messages in %d ms. They may send %d."
-                                        .formatted(run.network().messages(), run.now(), allowed)))
+                ? Optional.of(Mistake.at(
+                        run.now(),
+                        "Nothing goes wrong, but your servers send %d messages in %d ms. They may send %d."
+                                .formatted(run.network().messages(), run.now(), allowed)))
                 : Optional.empty();
     }
 
     private Optional<Mistake> unsettled(List<Answer> answers) {
-        List<Answer> questions =
-                answers.stream().filter(it -> it.is(RaftClients.WHO_LEADS) && it.isOk()).toList();
+        List<Answer> questions = answers.stream()
+                .filter(it -> it.is(RaftClients.WHO_LEADS) && it.isOk())
+                .toList();
         return answers.stream()
                 .flatMap(it -> unserved(it).map(what -> Mistake.in(it, sentence(what))).stream())
                 .findFirst()
-                .or(() ->
-                        questions.stream()
-                                .flatMap(it ->
-                                        noLeader(it)
-                                                .map(what -> Mistake.in(it, sentence(what)))
-                                                .stream())
-                                .findFirst())
+                .or(() -> questions.stream()
+                        .flatMap(it -> noLeader(it).map(what -> Mistake.in(it, sentence(what))).stream())
+                        .findFirst())
                 .or(() -> disagreement(questions));
     }
 
@@ -107,23 +96,17 @@ record RaftSettling(Run run) {
         if (isLocal && run.isUp(asked) && !(answer.isOk() && answer.server().equals(asked))) {
             return Optional.of("%s doesn't respond to %s".formatted(asked, method));
         }
-        return answer.isOk()
-                        || (answer.is(RaftClients.APPEND)
-                                && !new RaftHistory(run).isAwaited(answer))
+        return answer.isOk() || (answer.is(RaftClients.APPEND) && !new RaftHistory(run).isAwaited(answer))
                 ? Optional.empty()
-                : Optional.of(
-                        "client %d gets no response to its %s"
-                                .formatted(answer.request().client(), method));
+                : Optional.of("client %d gets no response to its %s"
+                        .formatted(answer.request().client(), method));
     }
 
     private Optional<String> noLeader(Answer question) {
         String server = question.server();
-        if (!(question.result() instanceof List<?> pair
-                && pair.size() == 2
-                && pair.getFirst() instanceof Long term)) {
-            return Optional.of(
-                    "%s responds to whoLeads with %s instead of a term and a name"
-                            .formatted(server, Values.text(question.result())));
+        if (!(question.result() instanceof List<?> pair && pair.size() == 2 && pair.getFirst() instanceof Long term)) {
+            return Optional.of("%s responds to whoLeads with %s instead of a term and a name"
+                    .formatted(server, Values.text(question.result())));
         }
         if (!(pair.getLast() instanceof String leader) || !run.servers().contains(leader)) {
             return Optional.of(server + " names no leader");
@@ -133,33 +116,23 @@ record RaftSettling(Run run) {
         }
         return hasLed(leader, term, run.now())
                 ? Optional.empty()
-                : Optional.of(
-                        "%s names %s for term %d, and %s never logged that it leads then"
-                                .formatted(server, leader, term, leader));
+                : Optional.of("%s names %s for term %d, and %s never logged that it leads then"
+                        .formatted(server, leader, term, leader));
     }
 
     private boolean hasLed(String server, long term, int until) {
         return RaftLogs.notes(run, RaftLogs.LEADS).stream()
-                .anyMatch(it ->
-                        it.server().equals(server)
-                                && RaftLogs.number(it) == term
-                                && it.at() <= until);
+                .anyMatch(it -> it.server().equals(server) && RaftLogs.number(it) == term && it.at() <= until);
     }
 
     private Optional<Mistake> disagreement(List<Answer> questions) {
         for (Answer other : questions) {
             Answer first = questions.getFirst();
             if (!Values.json(first.result()).equals(Values.json(other.result()))) {
-                return Optional.of(
-                        Mistake.in(
-                                List.of(first, other),
-                                sentence(
-                                        "%s names %s, and then %s names %s"
-                                                .formatted(
-                                                        first.server(),
-                                                        named(first),
-                                                        other.server(),
-                                                        named(other)))));
+                return Optional.of(Mistake.in(
+                        List.of(first, other),
+                        sentence("%s names %s, and then %s names %s"
+                                .formatted(first.server(), named(first), other.server(), named(other)))));
             }
         }
         return Optional.empty();
@@ -178,49 +151,42 @@ record RaftSettling(Run run) {
             return Optional.empty();
         }
         int now = start(round);
-        List<Note> applied =
-                RaftLogs.notes(run, RaftLogs.APPLIES, RaftLogs.RESTORES).stream()
-                        .filter(it -> it.at() <= now)
-                        .toList();
+        List<Note> applied = RaftLogs.notes(run, RaftLogs.APPLIES, RaftLogs.RESTORES).stream()
+                .filter(it -> it.at() <= now)
+                .toList();
         for (Answer put : run.answers()) {
             if (put.is(RaftClients.PUT)
                     && put.isOk()
                     && put.end() <= now - LAG
                     && applied.stream()
-                            .noneMatch(
-                                    it -> RaftLogs.written(it).equals(put.request().arguments()))) {
-                return Optional.of(
-                        Mistake.in(
-                                put,
-                                "%s confirms %s, but no server logs that it applies that key and value."
-                                        .formatted(
-                                                put.server(),
-                                                RaftLogs.assignment(put.request().arguments()))));
+                            .noneMatch(it ->
+                                    RaftLogs.written(it).equals(put.request().arguments()))) {
+                return Optional.of(Mistake.in(
+                        put,
+                        "%s confirms %s, but no server logs that it applies that key and value."
+                                .formatted(
+                                        put.server(),
+                                        RaftLogs.assignment(put.request().arguments()))));
             }
         }
-        long index =
-                applied.stream()
-                        .filter(it -> it.at() <= now - LAG)
-                        .mapToLong(RaftLogs::number)
-                        .max()
-                        .orElse(-1);
+        long index = applied.stream()
+                .filter(it -> it.at() <= now - LAG)
+                .mapToLong(RaftLogs::number)
+                .max()
+                .orElse(-1);
         var reached = new HashMap<String, Long>();
         applied.forEach(it -> reached.merge(it.server(), RaftLogs.number(it), Math::max));
         return run.servers().stream()
                 .filter(it -> run.isUp(it) && reached.getOrDefault(it, -1L) < index)
                 .findFirst()
-                .map(it ->
-                        Mistake.at(
-                                now,
-                                sentence(
-                                        "%s lags more than half a second behind: it hasn't applied index %d"
-                                                .formatted(it, index))));
+                .map(it -> Mistake.at(
+                        now,
+                        sentence("%s lags more than half a second behind: it hasn't applied index %d"
+                                .formatted(it, index))));
     }
 
     private String sentence(String what) {
-        return (isSmooth()
-                        ? "Nothing goes wrong, but after 2 seconds, "
-                        : "Ten seconds after the trouble, ")
+        return (isSmooth() ? "Nothing goes wrong, but after 2 seconds, " : "Ten seconds after the trouble, ")
                 + what
                 + ".";
     }

@@ -60,13 +60,11 @@ final class RaftTrouble {
     }
 
     void into(String server, Kind kind, int milliseconds, int delay) {
-        others(List.of(server))
-                .forEach(from -> open.add(add(kind, milliseconds, delay, List.of(from, server))));
+        others(List.of(server)).forEach(from -> open.add(add(kind, milliseconds, delay, List.of(from, server))));
     }
 
     void outOf(String server, Kind kind, int milliseconds, int delay) {
-        others(List.of(server))
-                .forEach(to -> open.add(add(kind, milliseconds, delay, List.of(server, to))));
+        others(List.of(server)).forEach(to -> open.add(add(kind, milliseconds, delay, List.of(server, to))));
     }
 
     /// Messages to or from the server are late, or arrive twice.
@@ -87,29 +85,18 @@ final class RaftTrouble {
                 run.network()::messagesFrom,
                 rounds * (RaftRules.SERVERS - 1),
                 patience,
-                candidates ->
-                        candidates.stream()
-                                .findFirst()
-                                .ifPresent(candidate -> {
-                                    into(candidate, Kind.LATE, 40, delay);
-                                    script.after(
-                                            5,
-                                            () -> add(Kind.CUT, delay + 4, 0, List.of(candidate)));
-                                }));
+                candidates -> candidates.stream().findFirst().ifPresent(candidate -> {
+                    into(candidate, Kind.LATE, 40, delay);
+                    script.after(5, () -> add(Kind.CUT, delay + 4, 0, List.of(candidate)));
+                }));
     }
 
     /// Waits for the first servers whose number changes by so much. Goes on with none if it takes
     /// too long.
     private void watch(
-            List<String> servers,
-            ToIntFunction<String> number,
-            int by,
-            int patience,
-            Consumer<List<String>> then) {
-        Map<String, Integer> before =
-                servers.stream().collect(Collectors.toMap(it -> it, number::applyAsInt));
-        Predicate<String> changed =
-                it -> Math.abs(number.applyAsInt(it) - before.getOrDefault(it, 0)) >= by;
+            List<String> servers, ToIntFunction<String> number, int by, int patience, Consumer<List<String>> then) {
+        Map<String, Integer> before = servers.stream().collect(Collectors.toMap(it -> it, number::applyAsInt));
+        Predicate<String> changed = it -> Math.abs(number.applyAsInt(it) - before.getOrDefault(it, 0)) >= by;
         script.when(
                 () -> servers.stream().anyMatch(changed),
                 patience,
@@ -119,17 +106,12 @@ final class RaftTrouble {
     void crash(List<String> servers, int milliseconds) {
         int kept = random.nextInt(4) == 0 ? 1 + random.nextInt(2) : 0;
         int at = run.now() + 1;
-        servers.forEach(it ->
-                script.add(
-                        Fault.crash(at, at + milliseconds, it).with(Fault.AFTER_EVERYTHING, kept)));
+        servers.forEach(it -> script.add(Fault.crash(at, at + milliseconds, it).with(Fault.AFTER_EVERYTHING, kept)));
     }
 
     /// The next server that writes to its disk crashes before it's done, or soon after.
     void crashWriter(List<String> among, int patience) {
-        whenWriting(
-                among,
-                patience,
-                writers -> script.after(some(1, 60) - 1, () -> crash(writers, some(5, 100))));
+        whenWriting(among, patience, writers -> script.after(some(1, 60) - 1, () -> crash(writers, some(5, 100))));
     }
 
     void whenWriting(List<String> among, int patience, Consumer<List<String>> then) {

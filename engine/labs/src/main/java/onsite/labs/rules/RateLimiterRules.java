@@ -98,7 +98,8 @@ record RateLimiterRules(int stage) implements Rules {
         List<Disruption> disruptions = Disruption.all(run);
         Map<String, List<Answer>> users = new TreeMap<>();
         run.answers()
-                .forEach(it -> users.computeIfAbsent(user(it), _ -> new ArrayList<>()).add(it));
+                .forEach(it ->
+                        users.computeIfAbsent(user(it), _ -> new ArrayList<>()).add(it));
         var mistakes = new ArrayList<Mistake>();
         for (List<Answer> own : users.values()) {
             overTheLimit(own).ifPresent(mistakes::add);
@@ -126,14 +127,10 @@ record RateLimiterRules(int stage) implements Rules {
         return allowed.stream()
                 .flatMap(first -> tooMany(first, allowed).stream())
                 .min(Comparator.comparingInt(List::size))
-                .map(all ->
-                        Mistake.in(
-                                all,
-                                "%s gets %d requests through within %d ms."
-                                        .formatted(
-                                                user(all.getFirst()),
-                                                all.size(),
-                                                Math.max(1, span(all)))));
+                .map(all -> Mistake.in(
+                        all,
+                        "%s gets %d requests through within %d ms."
+                                .formatted(user(all.getFirst()), all.size(), Math.max(1, span(all)))));
     }
 
     /// The fewest requests from `first` on that are more than their time has room for.
@@ -153,7 +150,9 @@ record RateLimiterRules(int stage) implements Rules {
     }
 
     private static int span(List<Answer> all) {
-        return span(all.stream().mapToInt(Answer::start).min().orElseThrow(), all.getLast().end());
+        return span(
+                all.stream().mapToInt(Answer::start).min().orElseThrow(),
+                all.getLast().end());
     }
 
     /// As servers see it: the way from and to a client takes a millisecond each.
@@ -162,8 +161,7 @@ record RateLimiterRules(int stage) implements Rules {
     }
 
     private static boolean isOverdue(Answer answer) {
-        return answer.outcome() == Answer.Outcome.UNKNOWN
-                || answer.end() - answer.start() >= RESPONSE_MAX;
+        return answer.outcome() == Answer.Outcome.UNKNOWN || answer.end() - answer.start() >= RESPONSE_MAX;
     }
 
     /// When it ended, or should have.
@@ -173,17 +171,15 @@ record RateLimiterRules(int stage) implements Rules {
 
     private Optional<Mistake> turnedAway(
             Answer answer, List<Answer> own, List<Disruption> disruptions, List<String> servers) {
-        List<Disruption> recent =
-                disruptions.stream()
-                        .filter(it -> it.touches(answer.start() - SETTLING, due(answer)))
-                        .toList();
+        List<Disruption> recent = disruptions.stream()
+                .filter(it -> it.touches(answer.start() - SETTLING, due(answer)))
+                .toList();
         if (!answer.isOk() || isOverdue(answer)) {
-            String does =
-                    switch (answer.outcome()) {
-                        case REFUSED -> "calls refuse for";
-                        case UNKNOWN -> "doesn't respond to";
-                        case OK -> "takes over half a second to respond to";
-                    };
+            String does = switch (answer.outcome()) {
+                case REFUSED -> "calls refuse for";
+                case UNKNOWN -> "doesn't respond to";
+                case OK -> "takes over half a second to respond to";
+            };
             return stage == 2 && !recent.isEmpty()
                     ? Optional.empty()
                     : mistake(answer, "%s %s %s.".formatted(answer.server(), does, user(answer)));
@@ -191,22 +187,20 @@ record RateLimiterRules(int stage) implements Rules {
         if (!(answer.result() instanceof Boolean)) {
             return mistake(
                     answer,
-                    "%s returns %s instead of true or false."
-                            .formatted(answer.server(), Values.text(answer.result())));
+                    "%s returns %s instead of true or false.".formatted(answer.server(), Values.text(answer.result())));
         }
         if (!recent.stream().allMatch(it -> isSteadyCut(it, answer))) {
             return Optional.empty();
         }
-        List<String> side =
-                servers.stream().filter(it -> reaches(answer.server(), it, recent)).toList();
-        long used =
-                own.stream()
-                        .filter(it -> isAllowed(it) || isOverdue(it))
-                        .filter(it -> side.contains(it.server()))
-                        .filter(it ->
-                                (isAllowed(it) ? it.end() : due(it)) >= answer.start() - LOOKBACK)
-                        .filter(it -> it.start() <= answer.end())
-                        .count();
+        List<String> side = servers.stream()
+                .filter(it -> reaches(answer.server(), it, recent))
+                .toList();
+        long used = own.stream()
+                .filter(it -> isAllowed(it) || isOverdue(it))
+                .filter(it -> side.contains(it.server()))
+                .filter(it -> (isAllowed(it) ? it.end() : due(it)) >= answer.start() - LOOKBACK)
+                .filter(it -> it.start() <= answer.end())
+                .count();
         if (used >= (!recent.isEmpty() ? CUT_OFF_MIN : stage == 1 ? LIMIT : SHARED_MIN)) {
             return Optional.empty();
         }
@@ -245,21 +239,10 @@ record RateLimiterRules(int stage) implements Rules {
     @Override
     public List<Measurement> measurements() {
         Story story = stories(new Random(1)).load();
-        var refused =
-                new Measurement(
-                        "Turned away, of 100 within the limit",
-                        "",
-                        story,
-                        run ->
-                                (double)
-                                        run.answers().stream()
-                                                .filter(it -> !isAllowed(it))
-                                                .count());
+        var refused = new Measurement("Turned away, of 100 within the limit", "", story, run ->
+                (double) run.answers().stream().filter(it -> !isAllowed(it)).count());
         return stage == 1
                 ? List.of(refused)
-                : List.of(
-                        refused,
-                        Measurements.messagesPerRequest(story),
-                        Measurements.responseTime(story));
+                : List.of(refused, Measurements.messagesPerRequest(story), Measurements.responseTime(story));
     }
 }

@@ -65,14 +65,13 @@ final class RateLimiterStories {
         for (int left = 1 + random.nextInt(3); left > 0; left--) {
             int sender = random.nextInt(3);
             int start = random.nextBoolean() ? from : random.nextInt(from, at);
-            var fault =
-                    Fault.of(
-                            Mishaps.any(random, List.of(Kind.LOST, Kind.LATE, Kind.TWICE)),
-                            start,
-                            start + Requests.between(random, 50, 3_000),
-                            Requests.between(random, 20, Mishaps.LATE_MAX),
-                            servers.get(sender),
-                            servers.get((sender + 1 + random.nextInt(2)) % 3));
+            var fault = Fault.of(
+                    Mishaps.any(random, List.of(Kind.LOST, Kind.LATE, Kind.TWICE)),
+                    start,
+                    start + Requests.between(random, 50, 3_000),
+                    Requests.between(random, 20, Mishaps.LATE_MAX),
+                    servers.get(sender),
+                    servers.get((sender + 1 + random.nextInt(2)) % 3));
             if (faults.stream().noneMatch(it -> it.servers().equals(fault.servers()))) {
                 faults.add(fault.kind() == Kind.LOST ? fault.with(0, 0) : fault);
             }
@@ -192,11 +191,9 @@ final class RateLimiterStories {
 
     private Story story() {
         Supplier<String> where = anyServers();
-        List<Request> last =
-                IntStream.range(0, stage == 1 ? 0 : 11)
-                        .mapToObj(i ->
-                                Request.of(20 * i, 1 + i, where.get(), RateLimiterRules.ALLOW, ANN))
-                        .toList();
+        List<Request> last = IntStream.range(0, stage == 1 ? 0 : 11)
+                .mapToObj(i -> Request.of(20 * i, 1 + i, where.get(), RateLimiterRules.ALLOW, ANN))
+                .toList();
         requests.sort(Comparator.comparingInt(Request::at));
         return new Story(servers.size(), Requests.seed(random), requests, faults, last);
     }

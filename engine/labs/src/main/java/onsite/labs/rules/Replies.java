@@ -31,14 +31,13 @@ final class Replies {
         return run.answers().stream()
                 .filter(it -> it.isOk() && !expected.apply(it).isEmpty())
                 .findFirst()
-                .map(it ->
-                        Mistake.in(
-                                it,
-                                "%s responds to %s with %s instead of %s."
-                                        .formatted(
-                                                it.server(),
-                                                it.request().method(),
-                                                Values.text(it.result()),
-                                                expected.apply(it))));
+                .map(it -> Mistake.in(
+                        it,
+                        "%s responds to %s with %s instead of %s."
+                                .formatted(
+                                        it.server(),
+                                        it.request().method(),
+                                        Values.text(it.result()),
+                                        expected.apply(it))));
     }
 }

@@ -73,11 +73,10 @@ final class SerialCycle {
     }
 
     private Mistake told(List<Transaction> cycle) {
-        List<String> reasons =
-                IntStream.range(0, cycle.size())
-                        .mapToObj(i -> reason(cycle.get(i), cycle.get((i + 1) % cycle.size())))
-                        .map(Optional::orElseThrow)
-                        .toList();
+        List<String> reasons = IntStream.range(0, cycle.size())
+                .mapToObj(i -> reason(cycle.get(i), cycle.get((i + 1) % cycle.size())))
+                .map(Optional::orElseThrow)
+                .toList();
         return Mistake.in(
                 cycle.stream()
                         .map(it -> it.end.orElseThrow())

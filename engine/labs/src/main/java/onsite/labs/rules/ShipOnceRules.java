@@ -60,9 +60,7 @@ record ShipOnceRules(int stage, Supplier<OrderBroker> brokers) implements Rules 
     @Override
     public boolean isFair(Story story) {
         return Mishaps.arePunctual(story)
-                && (stage > 2
-                        || story.faults().stream()
-                                .noneMatch(it -> it.hits(Kind.CRASH, OrderBroker.WAREHOUSE)));
+                && (stage > 2 || story.faults().stream().noneMatch(it -> it.hits(Kind.CRASH, OrderBroker.WAREHOUSE)));
     }
 
     @Override
@@ -104,40 +102,31 @@ record ShipOnceRules(int stage, Supplier<OrderBroker> brokers) implements Rules 
 
     @Override
     public Optional<Mistake> wrong(Run run) {
-        return Replies.malformed(run, ShipOnceRules::expected)
-                .or(() -> new Shipments(run, stage != 2).wrong());
+        return Replies.malformed(run, ShipOnceRules::expected).or(() -> new Shipments(run, stage != 2).wrong());
     }
 
     private static String expected(Answer answer) {
-        return !answer.is(ORDER) || (answer.result() instanceof Long number && number > 0)
-                ? ""
-                : "a positive integer";
+        return !answer.is(ORDER) || (answer.result() instanceof Long number && number > 0) ? "" : "a positive integer";
     }
 
     @Override
     public List<Measurement> measurements() {
         Request tea = Request.of(10, 1, Downtime.SERVER, ORDER, "ann", "k1", "tea");
         var plain = new Story(2, 1, List.of(tea), List.of(), List.of());
-        var all =
-                new ArrayList<>(
-                        List.of(
-                                Measurements.messagesPerRequest(plain),
-                                Measurements.responseTime(plain)));
+        var all = new ArrayList<>(List.of(Measurements.messagesPerRequest(plain), Measurements.responseTime(plain)));
         if (stage > 1) {
             Fault outage = Fault.crash(1, 5_000, OrderBroker.NAME);
             Story story = plain.with(List.of(tea), List.of(outage));
-            all.add(
-                    new Measurement(
-                            "Messages if the broker is down for 5 seconds",
-                            "",
-                            story,
-                            run -> run.network().messages()));
-            all.add(
-                    new Measurement(
-                            "Time to catch up afterward",
-                            "ms",
-                            story,
-                            run -> broker(run).events().getLast().at() - outage.until()));
+            all.add(new Measurement(
+                    "Messages if the broker is down for 5 seconds",
+                    "",
+                    story,
+                    run -> run.network().messages()));
+            all.add(new Measurement(
+                    "Time to catch up afterward",
+                    "ms",
+                    story,
+                    run -> broker(run).events().getLast().at() - outage.until()));
         }
         return all;
     }

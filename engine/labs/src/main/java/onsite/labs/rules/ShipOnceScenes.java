@@ -28,16 +28,14 @@ public final class ShipOnceScenes {
 
     private static final int DOWNTIME = 200;
     private static final int WRITES_KEPT = 1_000;
-    private static final Request TEA =
-            Request.of(10, 1, Downtime.SERVER, ShipOnceRules.ORDER, "ann", "k1", "tea");
+    private static final Request TEA = Request.of(10, 1, Downtime.SERVER, ShipOnceRules.ORDER, "ann", "k1", "tea");
 
     /// @param at milliseconds on the simulated clock
     public record Line(int at, String text) {}
 
     /// @param shipments the lines of n2's file at the end
     /// @param mistake a sentence
-    public record Scene(
-            String title, List<Line> lines, List<String> shipments, Optional<String> mistake) {
+    public record Scene(String title, List<Line> lines, List<String> shipments, Optional<String> mistake) {
         public Scene {
             lines = List.copyOf(lines);
             shipments = List.copyOf(shipments);
@@ -64,20 +62,18 @@ public final class ShipOnceScenes {
         Optional<Integer> published = first(rehearsal, OrderBroker.Step.PUBLISHED);
         if (published.isPresent()) {
             int at = published.get() + 1;
-            scenes.add(
-                    scene(
-                            "The shop crashes before it hears the confirmation",
-                            List.of(TEA),
-                            List.of(crash(at, Downtime.SERVER))));
+            scenes.add(scene(
+                    "The shop crashes before it hears the confirmation",
+                    List.of(TEA),
+                    List.of(crash(at, Downtime.SERVER))));
         }
         Optional<Integer> acknowledged = first(rehearsal, OrderBroker.Step.ACKNOWLEDGED);
         if (acknowledged.isPresent()) {
             int at = acknowledged.get() - Network.MILLISECONDS;
-            scenes.add(
-                    scene(
-                            "The warehouse crashes before its acknowledgment gets out",
-                            List.of(TEA),
-                            List.of(crash(at, OrderBroker.WAREHOUSE))));
+            scenes.add(scene(
+                    "The warehouse crashes before its acknowledgment gets out",
+                    List.of(TEA),
+                    List.of(crash(at, OrderBroker.WAREHOUSE))));
         }
         return scenes;
     }
@@ -96,8 +92,9 @@ public final class ShipOnceScenes {
 
     private Run played(OrderQueue queue, List<Request> requests, List<Fault> faults)
             throws IOException, InterruptedException, Rejected {
-        Optional<Fault> outage =
-                faults.stream().filter(it -> it.server().equals(OrderBroker.WAREHOUSE)).findFirst();
+        Optional<Fault> outage = faults.stream()
+                .filter(it -> it.server().equals(OrderBroker.WAREHOUSE))
+                .findFirst();
         var rules = new ShipOnceRules(STAGE, () -> new OrderBroker(queue, outage));
         Run run = Run.of(rules, new Story(2, 1, requests, faults, List.of()));
         try {

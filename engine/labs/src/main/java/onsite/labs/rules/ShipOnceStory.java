@@ -22,16 +22,15 @@ final class ShipOnceStory {
     private static final List<String> ITEMS = List.of("tea", "tea", "jam", "teapot");
 
     /// A customer and a key, and then another pair that sloppy code takes for the same.
-    private static final List<String> LOOK_ALIKES =
-            List.of(
-                    "ann 12 ann1 2", // glued together
-                    "joann k1 ann k1jo", // glued, the key first
-                    "ann ben ben ann", // in any order
-                    "ann k1 ann k12", // one begins with the other
-                    "ann k1 joann k1", // one ends with the other
-                    "ann k1 ann K1", // in any case
-                    "ann Aa ann BB", // by Java's hashCode
-                    "ann 7c9e6679742540de944be07fc1f90ae7 ann 7c9e6679742540de944be07fc1f90ae8");
+    private static final List<String> LOOK_ALIKES = List.of(
+            "ann 12 ann1 2", // glued together
+            "joann k1 ann k1jo", // glued, the key first
+            "ann ben ben ann", // in any order
+            "ann k1 ann k12", // one begins with the other
+            "ann k1 joann k1", // one ends with the other
+            "ann k1 ann K1", // in any case
+            "ann Aa ann BB", // by Java's hashCode
+            "ann 7c9e6679742540de944be07fc1f90ae7 ann 7c9e6679742540de944be07fc1f90ae8");
 
     /// Milliseconds between the orders of a crowd: enough for each one's syncs.
     private static final int SPACING = 60;
@@ -85,7 +84,10 @@ final class ShipOnceStory {
     /// Each customer's keys are k1, k2 and so on, so they collide with the other's.
     private void buy(int at) {
         String customer = Mishaps.any(random, CUSTOMERS);
-        long key = 1 + purchases.stream().filter(it -> it.arguments().contains(customer)).count();
+        long key = 1
+                + purchases.stream()
+                        .filter(it -> it.arguments().contains(customer))
+                        .count();
         purchases.add(order(at, customer, "k" + key, Mishaps.any(random, ITEMS)));
     }
 
@@ -138,8 +140,7 @@ final class ShipOnceStory {
         if (stage > 1 && random.nextBoolean()) {
             faults.add(Fault.crash(at + 100, at + 150, SHOP));
         }
-        Request second =
-                order(at + 300, words.get(other), words.get(other + 1), Mishaps.any(random, ITEMS));
+        Request second = order(at + 300, words.get(other), words.get(other + 1), Mishaps.any(random, ITEMS));
         clickAgain(random.nextBoolean() ? first : second, second.at() + gap());
     }
 
@@ -163,8 +164,7 @@ final class ShipOnceStory {
             // A copy arrives while the first delivery may not be on the disk yet.
             int at = victim.at();
             faults.add(Fault.of(Kind.TWICE, at, at + 500, 1, BROKER, WAREHOUSE));
-            faults.add(
-                    Fault.crash(at + 10 + Requests.between(random, 5, 200), at + 300, WAREHOUSE));
+            faults.add(Fault.crash(at + 10 + Requests.between(random, 5, 200), at + 300, WAREHOUSE));
             return;
         }
         for (int i = random.nextInt(3); i > 0; i--) {
@@ -181,23 +181,13 @@ final class ShipOnceStory {
     private void disturb(Request victim) {
         int at = random.nextBoolean() ? victim.at() : moment(victim.at());
         String server = random.nextBoolean() ? SHOP : WAREHOUSE;
-        String[] link =
-                random.nextBoolean()
-                        ? new String[] {server, BROKER}
-                        : new String[] {BROKER, server};
+        String[] link = random.nextBoolean() ? new String[] {server, BROKER} : new String[] {BROKER, server};
         // Each retry without a confirmation is another copy that n2 has to work off.
         int until = at + Math.min(2_500, Mishaps.length(random));
         switch (random.nextInt(5)) {
             case 0 -> faults.add(Fault.crash(at, at + Mishaps.length(random), BROKER));
             case 1, 2 -> faults.add(Fault.of(Kind.LOST, at, until, 0, link));
-            case 3 ->
-                    faults.add(
-                            Fault.of(
-                                    Mishaps.lateOrTwice(random),
-                                    at,
-                                    until,
-                                    Mishaps.delay(random),
-                                    link));
+            case 3 -> faults.add(Fault.of(Mishaps.lateOrTwice(random), at, until, Mishaps.delay(random), link));
             default -> {
                 // The next order overtakes this one.
                 faults.add(Fault.of(Kind.LOST, victim.at(), victim.at() + 40, 0, link));

@@ -40,13 +40,17 @@ final class Shipments {
     Shipments(Run run, boolean exactlyOnce) {
         this.run = run;
         this.exactlyOnce = exactlyOnce;
-        this.orders = run.answers().stream().filter(it -> it.is(ShipOnceRules.ORDER)).toList();
+        this.orders =
+                run.answers().stream().filter(it -> it.is(ShipOnceRules.ORDER)).toList();
         this.lines = lines(run);
         orders.stream().filter(Answer::isOk).forEach(it -> confirmed.putIfAbsent(Key.of(it), it));
     }
 
     static List<String> lines(Run run) {
-        return run.files(OrderBroker.WAREHOUSE).getOrDefault("shipments", "").lines().toList();
+        return run.files(OrderBroker.WAREHOUSE)
+                .getOrDefault("shipments", "")
+                .lines()
+                .toList();
     }
 
     private static String item(Answer order) {
@@ -74,11 +78,10 @@ final class Shipments {
             return !item(first).equals(item(refused));
         }
         return orders.stream()
-                .anyMatch(it ->
-                        Key.of(it).equals(Key.of(refused))
-                                && !item(it).equals(item(refused))
-                                && it.outcome() != Answer.Outcome.REFUSED
-                                && it.start() <= refused.end());
+                .anyMatch(it -> Key.of(it).equals(Key.of(refused))
+                        && !item(it).equals(item(refused))
+                        && it.outcome() != Answer.Outcome.REFUSED
+                        && it.start() <= refused.end());
     }
 
     private Optional<Mistake> wrongNumber() {
@@ -88,26 +91,21 @@ final class Shipments {
             Answer first = confirmed.getOrDefault(key, each);
             Answer other = byNumber.computeIfAbsent(String.valueOf(each.result()), _ -> each);
             if (!item(first).equals(item(each))) {
-                return Optional.of(
-                        Mistake.in(
-                                List.of(first, each),
-                                "n1 accepts %s's key %s for %s, although it was for %s."
-                                        .formatted(
-                                                key.customer, key.key, item(each), item(first))));
+                return Optional.of(Mistake.in(
+                        List.of(first, each),
+                        "n1 accepts %s's key %s for %s, although it was for %s."
+                                .formatted(key.customer, key.key, item(each), item(first))));
             }
             if (!line(first).equals(line(each))) {
-                return Optional.of(
-                        Mistake.in(
-                                List.of(first, each),
-                                "One purchase of %s gets two numbers: %s and %s."
-                                        .formatted(item(each), first.result(), each.result())));
+                return Optional.of(Mistake.in(
+                        List.of(first, each),
+                        "One purchase of %s gets two numbers: %s and %s."
+                                .formatted(item(each), first.result(), each.result())));
             }
             if (!Key.of(other).equals(key)) {
-                return Optional.of(
-                        Mistake.in(
-                                List.of(other, each),
-                                "Two different purchases both get the number %s."
-                                        .formatted(each.result())));
+                return Optional.of(Mistake.in(
+                        List.of(other, each),
+                        "Two different purchases both get the number %s.".formatted(each.result())));
             }
         }
         return Optional.empty();
@@ -117,32 +115,26 @@ final class Shipments {
         return lines.stream()
                 .filter(it -> !LINE.matcher(it).matches())
                 .findFirst()
-                .map(it ->
-                        atTheEnd(
-                                "The file shipments has the line %s instead of one like \"1 tea\"."
-                                        .formatted(Values.text(it))));
+                .map(it -> atTheEnd("The file shipments has the line %s instead of one like \"1 tea\"."
+                        .formatted(Values.text(it))));
     }
 
     private Optional<Mistake> missing() {
         return confirmed.values().stream()
                 .filter(it -> !lines.contains(line(it)))
                 .findFirst()
-                .map(it ->
-                        new Mistake(
-                                "n1 has confirmed order %s, but the %s isn't shipped."
-                                        .formatted(it.result(), item(it)),
-                                List.of(it),
-                                run.now(),
-                                0));
+                .map(it -> new Mistake(
+                        "n1 has confirmed order %s, but the %s isn't shipped.".formatted(it.result(), item(it)),
+                        List.of(it),
+                        run.now(),
+                        0));
     }
 
     private Optional<Mistake> surplus() {
-        Set<String> told =
-                confirmed.values().stream().map(Shipments::line).collect(Collectors.toSet());
-        Set<String> published =
-                ShipOnceRules.broker(run).events().stream()
-                        .map(OrderBroker.Event::order)
-                        .collect(Collectors.toSet());
+        Set<String> told = confirmed.values().stream().map(Shipments::line).collect(Collectors.toSet());
+        Set<String> published = ShipOnceRules.broker(run).events().stream()
+                .map(OrderBroker.Event::order)
+                .collect(Collectors.toSet());
         var numbers = new HashSet<String>();
         var untold = new ArrayList<String>();
         for (String line : new LinkedHashSet<>(lines)) {
@@ -155,12 +147,9 @@ final class Shipments {
             if (!numbers.add(words[0])) {
                 sentence = "n2 ships two different items as order " + words[0] + ".";
             } else if (!told.contains(line) && !areUnanswered(untold)) {
-                sentence =
-                        "n2 ships \"%s\", but no customer has an order like that.".formatted(line);
+                sentence = "n2 ships \"%s\", but no customer has an order like that.".formatted(line);
             } else if (times > 1 && exactlyOnce) {
-                sentence =
-                        "n2 ships order %s %s."
-                                .formatted(words[0], times == 2 ? "twice" : times + " times");
+                sentence = "n2 ships order %s %s.".formatted(words[0], times == 2 ? "twice" : times + " times");
             } else if (!published.contains(line)) {
                 sentence = "n2 ships order " + words[0] + ", which the broker never delivered.";
             }
@@ -173,14 +162,16 @@ final class Shipments {
 
     /// Whether enough customers never heard what became of their orders to explain these items.
     private boolean areUnanswered(List<String> items) {
-        List<Answer> open =
-                orders.stream()
-                        .filter(it -> it.outcome() == Answer.Outcome.UNKNOWN)
-                        .filter(it -> !confirmed.containsKey(Key.of(it)))
-                        .toList();
+        List<Answer> open = orders.stream()
+                .filter(it -> it.outcome() == Answer.Outcome.UNKNOWN)
+                .filter(it -> !confirmed.containsKey(Key.of(it)))
+                .toList();
         String item = items.getLast();
-        long ofThisItem =
-                open.stream().filter(it -> item(it).equals(item)).map(Key::of).distinct().count();
+        long ofThisItem = open.stream()
+                .filter(it -> item(it).equals(item))
+                .map(Key::of)
+                .distinct()
+                .count();
         return Collections.frequency(items, item) <= ofThisItem
                 && items.size() <= open.stream().map(Key::of).distinct().count();
     }
@@ -195,8 +186,7 @@ final class Shipments {
             if (each.at() > settled + (publishes ? 0 : 100)) {
                 String number = each.order().split(" ", 2)[0];
                 String does = publishes ? "n1 still publishes" : "n2 hasn't acknowledged";
-                return Optional.of(
-                        Mistake.at(each.at(), although + does + " order " + number + "."));
+                return Optional.of(Mistake.at(each.at(), although + does + " order " + number + "."));
             }
         }
         return Optional.empty();

@@ -42,29 +42,27 @@ record SmallKafkaRules(int stage) implements Rules {
             return Optional.of(planned);
         }
         List<?> who = planned.arguments().subList(0, 2);
-        List<List<Fetched>> polls =
-                earlier.reversed().stream()
-                        .filter(it -> it.is(POLL) && it.request().arguments().equals(who))
-                        .map(it -> Fetched.all(it).orElse(List.of()))
-                        .filter(all -> all.stream().anyMatch(it -> !it.values().isEmpty()))
-                        .limit(1 + plannedNumber(planned, 2))
-                        .toList();
+        List<List<Fetched>> polls = earlier.reversed().stream()
+                .filter(it -> it.is(POLL) && it.request().arguments().equals(who))
+                .map(it -> Fetched.all(it).orElse(List.of()))
+                .filter(all -> all.stream().anyMatch(it -> !it.values().isEmpty()))
+                .limit(1 + plannedNumber(planned, 2))
+                .toList();
         if (polls.isEmpty()) {
             return Optional.empty();
         }
         var choices = new ArrayList<Request>();
         for (Fetched each : polls.getLast()) {
             for (int count = 1; count <= each.values().size(); count++) {
-                choices.add(
-                        Request.of(
-                                planned.at(),
-                                planned.client(),
-                                planned.server(),
-                                DONE,
-                                String.valueOf(who.getFirst()),
-                                String.valueOf(who.getLast()),
-                                each.partition(),
-                                each.offset() + count));
+                choices.add(Request.of(
+                        planned.at(),
+                        planned.client(),
+                        planned.server(),
+                        DONE,
+                        String.valueOf(who.getFirst()),
+                        String.valueOf(who.getLast()),
+                        each.partition(),
+                        each.offset() + count));
             }
         }
         return Optional.of(choices.get(Math.floorMod(plannedNumber(planned, 3), choices.size())));
@@ -107,13 +105,11 @@ record SmallKafkaRules(int stage) implements Rules {
     private static String expected(Answer answer) {
         return switch (answer.request().method()) {
             case PUBLISH ->
-                    Fetched.position(answer).isPresent()
-                            ? ""
-                            : "[partition, offset], with a partition from 0 to 3";
+                Fetched.position(answer).isPresent() ? "" : "[partition, offset], with a partition from 0 to 3";
             case POLL ->
-                    Fetched.all(answer).isPresent()
-                            ? ""
-                            : "a list of [partition, offset, values], for different partitions from 0 to 3";
+                Fetched.all(answer).isPresent()
+                        ? ""
+                        : "a list of [partition, offset, values], for different partitions from 0 to 3";
             case DONE -> answer.result() instanceof Boolean ? "" : "true or false";
             default -> "";
         };
@@ -130,11 +126,8 @@ record SmallKafkaRules(int stage) implements Rules {
         }
         return IntStream.range(0, Fetched.PARTITIONS)
                 .filter(it -> keys.size() >= MANY_KEYS && !used.contains(it))
-                .mapToObj(it ->
-                        Mistake.at(
-                                run.now(),
-                                "None of %d different keys goes to partition %d."
-                                        .formatted(keys.size(), it)))
+                .mapToObj(it -> Mistake.at(
+                        run.now(), "None of %d different keys goes to partition %d.".formatted(keys.size(), it)))
                 .findFirst();
     }
 
@@ -142,9 +135,7 @@ record SmallKafkaRules(int stage) implements Rules {
     @Override
     public List<Measurement> measurements() {
         List<String> consumers = SmallKafkaStory.CONSUMERS.subList(0, stage == 1 ? 1 : 4);
-        var requests =
-                new ArrayList<>(
-                        List.of(Request.of(10, 1, Downtime.SERVER, PUBLISH, "order-1", "paid")));
+        var requests = new ArrayList<>(List.of(Request.of(10, 1, Downtime.SERVER, PUBLISH, "order-1", "paid")));
         for (int members = 1; members <= consumers.size(); members++) {
             for (int i = 0; i < 4 * members; i++) {
                 int at = requests.getLast().at() + 30;
@@ -155,9 +146,7 @@ record SmallKafkaRules(int stage) implements Rules {
         var story = new Story(1, 1, requests, List.of(), List.of());
         Measurement time = Measurements.responseTime(story);
         String label = "Partitions moved as a group grows to four";
-        return stage == 1
-                ? List.of(time)
-                : List.of(new Measurement(label, "", story, SmallKafkaRules::moves), time);
+        return stage == 1 ? List.of(time) : List.of(new Measurement(label, "", story, SmallKafkaRules::moves), time);
     }
 
     private static int moves(Run run) {

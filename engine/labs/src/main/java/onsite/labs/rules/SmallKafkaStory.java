@@ -148,11 +148,7 @@ final class SmallKafkaStory {
         if (!unnoticed) {
             at = polled + SESSION / 2;
             rounds(1);
-            at =
-                    polled
-                            + SESSION
-                            - RESPONSE * (active.size() + 1)
-                            - Requests.between(random, 15, 200);
+            at = polled + SESSION - RESPONSE * (active.size() + 1) - Requests.between(random, 15, 200);
             rounds(1);
             done(sleeper);
         }
@@ -207,9 +203,7 @@ final class SmallKafkaStory {
     }
 
     private void ask(Consumer consumer, String method, Object... arguments) {
-        int place =
-                GROUPS.indexOf(consumer.group) * CONSUMERS.size()
-                        + CONSUMERS.indexOf(consumer.name);
+        int place = GROUPS.indexOf(consumer.group) * CONSUMERS.size() + CONSUMERS.indexOf(consumer.name);
         ask(PRODUCER + 1 + place, method, arguments);
     }
 

@@ -33,7 +33,9 @@ record StoreCosts(Run run) {
 
     /// Of the key, and of the value if it has one.
     static int size(Request write) {
-        return write.arguments().stream().mapToInt(it -> String.valueOf(it).length()).sum();
+        return write.arguments().stream()
+                .mapToInt(it -> String.valueOf(it).length())
+                .sum();
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // the annotation isn't among our libraries
@@ -54,7 +56,10 @@ record StoreCosts(Run run) {
     }
 
     long written() {
-        return run.diskUses().stream().filter(StoreCosts::isWrite).mapToLong(DiskUse::bytes).sum();
+        return run.diskUses().stream()
+                .filter(StoreCosts::isWrite)
+                .mapToLong(DiskUse::bytes)
+                .sum();
     }
 
     /// For each request's address, what its own call reads, and timers until it has its reply. That
@@ -112,12 +117,8 @@ record StoreCosts(Run run) {
         return uses(DiskUse.Kind.READ)
                 .filter(it -> it.cause().equals(Call.START) && it.bytes() > max)
                 .findFirst()
-                .map(it ->
-                        mistake(
-                                it,
-                                "n1's constructor reads %,d bytes from the disk. The limit is %,d.",
-                                it.bytes(),
-                                max));
+                .map(it -> mistake(
+                        it, "n1's constructor reads %,d bytes from the disk. The limit is %,d.", it.bytes(), max));
     }
 
     Optional<Mistake> requestReads(int getMax, int scanMax) {
@@ -129,15 +130,11 @@ record StoreCosts(Run run) {
             if (each.is("put")) {
                 keys.add(word(each.request(), 0));
             } else if (bytes > max && (each.is("get") || isSmallScan(each, keys))) {
-                return Optional.of(
-                        Mistake.in(
-                                each,
-                                text(
-                                        "%s reads %,d bytes from the disk. The limit%s is %,d.",
-                                        StoreHistory.call(each),
-                                        bytes,
-                                        each.is("get") ? "" : " for such a small range",
-                                        max)));
+                return Optional.of(Mistake.in(
+                        each,
+                        text(
+                                "%s reads %,d bytes from the disk. The limit%s is %,d.",
+                                StoreHistory.call(each), bytes, each.is("get") ? "" : " for such a small range", max)));
             }
         }
         return Optional.empty();
@@ -165,25 +162,23 @@ record StoreCosts(Run run) {
 
     /// @param each for each `put` and `remove` so far, and `extra` on top of that
     Optional<Mistake> writes(int each, int extra) {
-        Set<String> writers =
-                run.answers().stream()
-                        .filter(it -> StoreRules.writes(it.request()))
-                        .map(Answer::address)
-                        .collect(Collectors.toCollection(HashSet::new));
+        Set<String> writers = run.answers().stream()
+                .filter(it -> StoreRules.writes(it.request()))
+                .map(Answer::address)
+                .collect(Collectors.toCollection(HashSet::new));
         int requests = 0;
         long bytes = 0;
         for (DiskUse use : beforeAnyTrouble()) {
             requests += use.kind() == DiskUse.Kind.CALL && writers.contains(use.cause()) ? 1 : 0;
             bytes += isWrite(use) ? use.bytes() : 0;
             if (bytes > extra + (long) each * requests) {
-                return Optional.of(
-                        mistake(
-                                use,
-                                "n1 has written %,d bytes for %s. The limit is %,d for each, plus %,d.",
-                                bytes,
-                                Checks.count(requests, "change"),
-                                each,
-                                extra));
+                return Optional.of(mistake(
+                        use,
+                        "n1 has written %,d bytes for %s. The limit is %,d for each, plus %,d.",
+                        bytes,
+                        Checks.count(requests, "change"),
+                        each,
+                        extra));
             }
         }
         return Optional.empty();
@@ -207,10 +202,7 @@ record StoreCosts(Run run) {
                 .filter(it -> it.bytes() > max)
                 .findFirst()
                 .map(it ->
-                        mistake(
-                                it,
-                                "n1 throws away a file of %,d bytes instead of changing it in place.",
-                                it.bytes()));
+                        mistake(it, "n1 throws away a file of %,d bytes instead of changing it in place.", it.bytes()));
     }
 
     /// @param factor for each byte of keys and values
@@ -229,26 +221,23 @@ record StoreCosts(Run run) {
         if (stored <= max || rested() > run.now() || isRecovering()) {
             return Optional.empty();
         }
-        return Optional.of(
-                Mistake.at(
-                        (int) rested(),
-                        text(
-                                "n1's files take %,d bytes, although it never held more than %s. The limit for that is %,d.",
-                                stored, held, max)));
+        return Optional.of(Mistake.at(
+                (int) rested(),
+                text(
+                        "n1's files take %,d bytes, although it never held more than %s. The limit for that is %,d.",
+                        stored, held, max)));
     }
 
     private boolean isRecovering() {
-        int over =
-                Stream.concat(run.crashes().stream(), fullDisks())
-                        .filter(it -> it.at() <= rested())
-                        .mapToInt(Fault::until)
-                        .max()
-                        .orElse(0);
-        long writes =
-                run.answers().stream()
-                        .filter(it -> it.isOk() && StoreRules.writes(it.request()))
-                        .filter(it -> it.start() >= over && !it.last())
-                        .count();
+        int over = Stream.concat(run.crashes().stream(), fullDisks())
+                .filter(it -> it.at() <= rested())
+                .mapToInt(Fault::until)
+                .max()
+                .orElse(0);
+        long writes = run.answers().stream()
+                .filter(it -> it.isOk() && StoreRules.writes(it.request()))
+                .filter(it -> it.start() >= over && !it.last())
+                .count();
         return over > 0 && writes < GRACE;
     }
 }

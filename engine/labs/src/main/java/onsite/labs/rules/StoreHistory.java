@@ -71,14 +71,11 @@ final class StoreHistory {
     private Optional<Mistake> check(Answer answer) {
         return switch (answer.outcome()) {
             case UNKNOWN ->
-                    answer.end() - answer.start() < StoreRules.PATIENCE
-                            ? Optional.empty()
-                            : says(answer, "n1 doesn't respond to %s within 2 seconds.");
+                answer.end() - answer.start() < StoreRules.PATIENCE
+                        ? Optional.empty()
+                        : says(answer, "n1 doesn't respond to %s within 2 seconds.");
             case REFUSED -> refused(answer);
-            case OK ->
-                    answer.is("get")
-                            ? get(answer)
-                            : answer.is("scan") ? scan(answer) : Optional.empty();
+            case OK -> answer.is("get") ? get(answer) : answer.is("scan") ? scan(answer) : Optional.empty();
         };
     }
 
@@ -93,10 +90,9 @@ final class StoreHistory {
         if (run.crashes().stream().anyMatch(it -> it.lasts(answer.start() + 1))) {
             return Optional.empty(); // the server was down when the request arrived
         }
-        boolean full =
-                run.faults().stream()
-                        .filter(it -> it.kind() == Fault.Kind.FULL_DISK && !answer.last())
-                        .anyMatch(it -> it.overlaps(answer.start(), answer.end()));
+        boolean full = run.faults().stream()
+                .filter(it -> it.kind() == Fault.Kind.FULL_DISK && !answer.last())
+                .anyMatch(it -> it.overlaps(answer.start(), answer.end()));
         if (!StoreRules.writes(answer.request())) {
             return says(answer, "n1 refuses %s, although reading needs no room on the disk.");
         }
@@ -124,8 +120,7 @@ final class StoreHistory {
                     && pair.size() == 2
                     && pair.getFirst() instanceof String key
                     && pair.getLast() instanceof String value)) {
-                return says(
-                        scan, "%s returns %s instead of a pair [key, value].", Values.text(each));
+                return says(scan, "%s returns %s instead of a pair [key, value].", Values.text(each));
             } else if (key.compareTo(start) < 0 || key.compareTo(end) >= 0) {
                 return says(scan, "%s returns %s, which isn't in that range.", quoted(key));
             } else if (found.put(key, value) != null) {
@@ -152,16 +147,13 @@ final class StoreHistory {
 
     private Optional<Mistake> saw(String key, Touch read) {
         List<Touch> touches = touches(key);
-        Optional<Touch> other =
-                touches.stream()
-                        .filter(it -> it.answer.isOk() && it.answer.before(read.answer))
-                        .filter(it -> !Objects.equals(it.value, read.value))
-                        .max(Comparator.comparingInt(it -> it.answer.startPosition()));
+        Optional<Touch> other = touches.stream()
+                .filter(it -> it.answer.isOk() && it.answer.before(read.answer))
+                .filter(it -> !Objects.equals(it.value, read.value))
+                .max(Comparator.comparingInt(it -> it.answer.startPosition()));
         int since = other.map(it -> it.answer.startPosition()).orElse(-1);
-        boolean explained =
-                (read.value == null && other.isEmpty())
-                        || sources(touches, read).stream()
-                                .anyMatch(it -> isAccepted(it) && it.endPosition() > since);
+        boolean explained = (read.value == null && other.isEmpty())
+                || sources(touches, read).stream().anyMatch(it -> isAccepted(it) && it.endPosition() > since);
         if (!explained) {
             return Optional.of(mistake(key, read, other));
         }
@@ -192,16 +184,13 @@ final class StoreHistory {
         if (!sources.isEmpty()
                 && !isAccepted(sources.getLast())
                 && (sources.getLast().endPosition() > since
-                        || (read.value != null
-                                && sources.stream().noneMatch(StoreHistory::isAccepted)))) {
+                        || (read.value != null && sources.stream().noneMatch(StoreHistory::isAccepted)))) {
             return Mistake.in(
                     List.of(sources.getLast(), read.answer),
-                    "%s was refused, but %s."
-                            .formatted(call(sources.getLast()), told(key, read, "")));
+                    "%s was refused, but %s.".formatted(call(sources.getLast()), told(key, read, "")));
         }
         Touch latest = confirmedWrite(key, other.orElseThrow(), sources);
-        String earlier =
-                latest.writes() ? "n1 confirmed " + call(latest.answer) : told(key, latest, "");
+        String earlier = latest.writes() ? "n1 confirmed " + call(latest.answer) : told(key, latest, "");
         return Mistake.in(
                 List.of(latest.answer, read.answer),
                 "%s, but %s%s."
@@ -213,26 +202,22 @@ final class StoreHistory {
 
     /// A restart between two requests isn't among the faults, so it isn't called a crash.
     private String meanwhile(Answer earlier, Answer later) {
-        List<Fault> stops =
-                run.crashes().stream()
-                        .filter(it -> it.at() >= earlier.end() - 1 && it.at() <= later.start() + 1)
-                        .toList();
+        List<Fault> stops = run.crashes().stream()
+                .filter(it -> it.at() >= earlier.end() - 1 && it.at() <= later.start() + 1)
+                .toList();
         if (stops.isEmpty()) {
             return "later, ";
         }
-        return stops.stream().anyMatch(run.faults()::contains)
-                ? "after a crash, "
-                : "after a restart, ";
+        return stops.stream().anyMatch(run.faults()::contains) ? "after a crash, " : "after a restart, ";
     }
 
     /// A broken promise is easier to understand than two reads that disagree.
     private Touch confirmedWrite(String key, Touch other, List<Answer> sources) {
-        int after =
-                sources.stream()
-                        .filter(StoreHistory::isAccepted)
-                        .mapToInt(Answer::endPosition)
-                        .max()
-                        .orElse(-1);
+        int after = sources.stream()
+                .filter(StoreHistory::isAccepted)
+                .mapToInt(Answer::endPosition)
+                .max()
+                .orElse(-1);
         return touches(key).stream()
                 .filter(it -> it.writes() && it.answer.isOk() && it.answer.startPosition() > after)
                 .filter(it -> it.answer.endPosition() <= other.answer.endPosition())
@@ -250,8 +235,7 @@ final class StoreHistory {
                 return Mistake.in(
                         List.of(write.answer, read.answer),
                         "%s: only %d of the %d characters that were put."
-                                .formatted(
-                                        told(key, read, ""), value.length(), write.value.length()));
+                                .formatted(told(key, read, ""), value.length(), write.value.length()));
             }
         }
         return Mistake.in(read.answer, told(key, read, "") + ", but nobody put that value there.");
@@ -281,8 +265,6 @@ final class StoreHistory {
     /// Both ends stay, because a wrong value may differ from the right one at either.
     private static String quoted(String text) {
         return Values.json(
-                text.length() <= SHOWN
-                        ? text
-                        : text.substring(0, 8) + "…" + text.substring(text.length() - 6));
+                text.length() <= SHOWN ? text : text.substring(0, 8) + "…" + text.substring(text.length() - 6));
     }
 }

@@ -23,8 +23,7 @@ interface StoreRules extends Rules {
     int REST = 1_500;
 
     /// How many arguments each request has.
-    Map<String, Integer> METHODS =
-            Map.of("put", 2, "get", 1, "remove", 1, "scan", 2, Request.RESTART, 0);
+    Map<String, Integer> METHODS = Map.of("put", 2, "get", 1, "remove", 1, "scan", 2, Request.RESTART, 0);
 
     Pattern WORD = Pattern.compile("[a-z0-9-]{1,100}");
 
@@ -56,7 +55,8 @@ interface StoreRules extends Rules {
     private static boolean isWellFormed(Request request) {
         return request.arguments().size() == METHODS.getOrDefault(request.method(), -1)
                 && request.arguments().stream()
-                        .allMatch(it -> it instanceof String word && WORD.matcher(word).matches());
+                        .allMatch(it ->
+                                it instanceof String word && WORD.matcher(word).matches());
     }
 
     static boolean writes(Request request) {
@@ -73,8 +73,7 @@ interface StoreRules extends Rules {
     default List<Story> shorter(Run failed) {
         Mistake mistake = failed.mistake().orElseThrow();
         List<Request> shown = mistake.answers().stream().map(Answer::request).toList();
-        Predicate<Request> needed =
-                it -> writes(it) || it.method().equals(Request.RESTART) || shown.contains(it);
+        Predicate<Request> needed = it -> writes(it) || it.method().equals(Request.RESTART) || shown.contains(it);
         Story story = until(failed.told(), mistake.at());
         Story quiet = only(story, needed);
         var stories = new ArrayList<>(List.of(story, quiet));
@@ -87,12 +86,11 @@ interface StoreRules extends Rules {
         }
         for (Fault crash : story.faults()) {
             if (crash.kind() == Fault.Kind.CRASH) {
-                Story one =
-                        quiet.with(
-                                quiet.requests(),
-                                story.faults().stream()
-                                        .filter(it -> it.lasts(crash.at()))
-                                        .toList());
+                Story one = quiet.with(
+                        quiet.requests(),
+                        story.faults().stream()
+                                .filter(it -> it.lasts(crash.at()))
+                                .toList());
                 stories.add(one);
                 stories.add(until(one, crash.at()));
             }

@@ -55,8 +55,7 @@ final class StoreStory {
     }
 
     void ask(String method, Object... arguments) {
-        Request request =
-                Request.of(rested ? 0 : now, client, StoreRules.SERVER, method, arguments);
+        Request request = Request.of(rested ? 0 : now, client, StoreRules.SERVER, method, arguments);
         (rested ? last : requests).add(request);
         now += pause >= 0 ? pause : StoreRules.writes(request) ? AFTER_A_WRITE : AFTER_A_READ;
         client = 1;
@@ -71,12 +70,11 @@ final class StoreStory {
             value.append(random.nextInt(10));
         }
         value.setLength(Math.min(value.length(), lengthMax));
-        String text =
-                switch (random.nextInt(50)) {
-                    case 0 -> SPECIAL.get(random.nextInt(SPECIAL.size()));
-                    case 1, 2 -> values.getOrDefault(key, value.toString());
-                    default -> value.toString();
-                };
+        String text = switch (random.nextInt(50)) {
+            case 0 -> SPECIAL.get(random.nextInt(SPECIAL.size()));
+            case 1, 2 -> values.getOrDefault(key, value.toString());
+            default -> value.toString();
+        };
         values.put(key, text);
         if (sorted.add(key)) {
             keys.add(key);
@@ -101,11 +99,10 @@ final class StoreStory {
     /// Over up to so many of the keys that were put. Most ranges begin and end at a key.
     void scan(int count) {
         String start = random.nextInt(6) == 0 ? beside(anyKey()) : anyKey();
-        String end =
-                sorted.tailSet(start, true).stream()
-                        .skip(1 + random.nextInt(count))
-                        .findFirst()
-                        .orElse("zzz");
+        String end = sorted.tailSet(start, true).stream()
+                .skip(1 + random.nextInt(count))
+                .findFirst()
+                .orElse("zzz");
         ask("scan", start, end);
     }
 

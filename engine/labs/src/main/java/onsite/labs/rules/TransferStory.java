@@ -42,8 +42,7 @@ final class TransferStory {
         int at = 10;
         for (int i = takesAges ? 0 : size / 5; i >= 0; i--) {
             at += Requests.pause(random);
-            transfer(
-                    at, onlyCoordinates && random.nextInt(4) > 0 ? gone.orElseThrow() : any(BANKS));
+            transfer(at, onlyCoordinates && random.nextInt(4) > 0 ? gone.orElseThrow() : any(BANKS));
         }
         Request victim = any(transfers);
         if (takesAges) {
@@ -57,20 +56,15 @@ final class TransferStory {
             faults.add(Mishaps.crash(random, moment(victim) + later, Fault.FOREVER, bank));
         });
         requests.sort(Comparator.comparingInt(Request::at));
-        List<Request> numbered =
-                IntStream.range(0, requests.size())
-                        .mapToObj(i -> requests.get(i).by(i + 1))
-                        .toList();
-        return new Story(
-                BANKS.size(), Requests.seed(random), numbered, faults, last(requests.size() + 1));
+        List<Request> numbered = IntStream.range(0, requests.size())
+                .mapToObj(i -> requests.get(i).by(i + 1))
+                .toList();
+        return new Story(BANKS.size(), Requests.seed(random), numbered, faults, last(requests.size() + 1));
     }
 
     private void transfer(int at, String coordinator) {
         boolean repeats = !transfers.isEmpty() && random.nextInt(5) == 0;
-        Transfer transfer =
-                repeats
-                        ? Transfer.of(transfers.getLast())
-                        : among(onlyCoordinates ? living() : BANKS);
+        Transfer transfer = repeats ? Transfer.of(transfers.getLast()) : among(onlyCoordinates ? living() : BANKS);
         transfers.add(transfer.request(at, 1, coordinator));
         requests.add(transfers.getLast());
         if (random.nextBoolean()) {
@@ -88,13 +82,12 @@ final class TransferStory {
     private Transfer among(List<String> banks) {
         var two = new ArrayList<>(banks);
         Collections.shuffle(two, random);
-        long amount =
-                switch (random.nextInt(8)) {
-                    case 0 -> Balances.AT_FIRST;
-                    case 1 -> Balances.AT_FIRST + 1 + random.nextInt(30);
-                    case 2, 3, 4 -> random.nextInt(51, 100);
-                    default -> random.nextInt(1, 50);
-                };
+        long amount = switch (random.nextInt(8)) {
+            case 0 -> Balances.AT_FIRST;
+            case 1 -> Balances.AT_FIRST + 1 + random.nextInt(30);
+            case 2, 3, 4 -> random.nextInt(51, 100);
+            default -> random.nextInt(1, 50);
+        };
         return new Transfer(two.get(0), two.get(1), amount);
     }
 
@@ -127,9 +120,7 @@ final class TransferStory {
         Kind kind = random.nextInt(3) == 0 ? Kind.LOST : Mishaps.lateOrTwice(random);
         int until = at + Requests.between(random, 10, 300);
         int delay = kind == Kind.LOST ? 0 : Mishaps.longDelay(random);
-        without(victim.server())
-                .forEach(bank ->
-                        faults.add(Fault.of(kind, at, until, delay, victim.server(), bank)));
+        without(victim.server()).forEach(bank -> faults.add(Fault.of(kind, at, until, delay, victim.server(), bank)));
         int gap = random.nextInt(BUSY, 3 * BUSY);
         for (int i = random.nextInt(3, 12); i > 0; i--) {
             var small = new Transfer(/* source= */ first.target(), /* target= */ first.source(), i);
@@ -139,8 +130,7 @@ final class TransferStory {
 
     private void flaky(Request victim) {
         for (String from : BANKS) {
-            without(from)
-                    .forEach(to -> faults.addAll(Mishaps.flaky(random, moment(victim), from, to)));
+            without(from).forEach(to -> faults.addAll(Mishaps.flaky(random, moment(victim), from, to)));
         }
         transfer(victim.at() + Mishaps.delay(random), any(BANKS));
         look(victim.at() + random.nextInt(4_000), Transfer.of(victim));
@@ -155,8 +145,7 @@ final class TransferStory {
         int delay = Mishaps.longDelay(random);
         int back = until + Requests.between(random, 1, delay - 2 * BUSY);
         boolean incoming = random.nextBoolean();
-        for (String other :
-                random.nextBoolean() ? without(server) : List.of(any(without(server)))) {
+        for (String other : random.nextBoolean() ? without(server) : List.of(any(without(server)))) {
             String[] link = incoming ? new String[] {other, server} : new String[] {server, other};
             faults.add(Fault.of(Mishaps.lateOrTwice(random), at, until, delay, link));
             if (random.nextBoolean()) {
@@ -166,20 +155,14 @@ final class TransferStory {
         if (crashes && random.nextInt(4) > 0) {
             faults.add(Mishaps.crash(random, Math.min(until, moment(victim.at(at))), back, server));
         }
-        transfer(
-                random.nextBoolean() ? back + 1 : at + delay - random.nextInt(BUSY),
-                victim.server());
+        transfer(random.nextBoolean() ? back + 1 : at + delay - random.nextInt(BUSY), victim.server());
     }
 
     private void disturb(Request victim, int length) {
         Transfer transfer = Transfer.of(victim);
         String bank = any(transfer.banks());
-        String other =
-                random.nextBoolean() && !bank.equals(victim.server())
-                        ? victim.server()
-                        : any(without(bank));
-        String[] link =
-                random.nextInt(3) > 0 ? new String[] {other, bank} : new String[] {bank, other};
+        String other = random.nextBoolean() && !bank.equals(victim.server()) ? victim.server() : any(without(bank));
+        String[] link = random.nextInt(3) > 0 ? new String[] {other, bank} : new String[] {bank, other};
         int at = moment(victim);
         int until = at + length;
         switch (random.nextInt(crashes ? 9 : 4)) {
@@ -193,12 +176,7 @@ final class TransferStory {
             default -> {
                 int failure = at + (random.nextBoolean() ? 0 : Mishaps.delay(random));
                 BANKS.forEach(it ->
-                        faults.add(
-                                Mishaps.crash(
-                                        random,
-                                        failure,
-                                        failure + Requests.between(random, 1, 600),
-                                        it)));
+                        faults.add(Mishaps.crash(random, failure, failure + Requests.between(random, 1, 600), it)));
             }
         }
     }
@@ -220,12 +198,7 @@ final class TransferStory {
         }
         if (fault.kind() == Kind.CRASH && random.nextInt(4) == 0) {
             int again = Mishaps.moment(random, fault.until() - 1, BUSY) + 1;
-            faults.add(
-                    Mishaps.crash(
-                            random,
-                            again,
-                            again + Requests.between(random, 1, 600),
-                            fault.server()));
+            faults.add(Mishaps.crash(random, again, again + Requests.between(random, 1, 600), fault.server()));
         }
     }
 
@@ -233,9 +206,7 @@ final class TransferStory {
     private void delayed(Kind kind, Request victim, String[] link) {
         int at = random.nextBoolean() ? victim.at() : moment(victim);
         int delay = Mishaps.delay(random);
-        faults.add(
-                Fault.of(
-                        kind, at, at + Requests.between(random, 5, Mishaps.LATE_MAX), delay, link));
+        faults.add(Fault.of(kind, at, at + Requests.between(random, 5, Mishaps.LATE_MAX), delay, link));
         if (random.nextBoolean()) {
             transfer(Math.max(victim.at(), at + delay + random.nextInt(-30, 20)), victim.server());
         } else {

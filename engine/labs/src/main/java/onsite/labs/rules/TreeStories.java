@@ -106,12 +106,11 @@ final class TreeStories {
     /// bytes. That takes about as many of each as huge ones fill a page, mostly one of 1,024 bytes.
     private void uneven() {
         int count = random.nextInt(4) == 0 ? random.nextInt(4, 22) : random.nextInt(9, 13);
-        List<String> tiny =
-                "bcdefghijklmnopqrstuvwx"
-                        .chars()
-                        .limit(count)
-                        .mapToObj(Character::toString)
-                        .toList();
+        List<String> tiny = "bcdefghijklmnopqrstuvwx"
+                .chars()
+                .limit(count)
+                .mapToObj(Character::toString)
+                .toList();
         tiny.forEach(key -> story.put(key, 1, 1));
         String side = random.nextBoolean() ? "a" : "y";
         int lengthMin = random.nextInt(4) == 0 ? 100 : 80;

@@ -28,10 +28,7 @@ record Trip(Run run, String name, List<Answer> answers, int settled) {
             for (Order each : orders) {
                 if (each.accepted()
                         && orders.stream().filter(it -> it.holds(each.at())).count() > 1) {
-                    return Optional.of(
-                            Mistake.at(
-                                    each.at(),
-                                    "%s twice.".formatted(capital(booked(vendor, "is")))));
+                    return Optional.of(Mistake.at(each.at(), "%s twice.".formatted(capital(booked(vendor, "is")))));
                 }
             }
         }
@@ -41,13 +38,9 @@ record Trip(Run run, String name, List<Answer> answers, int settled) {
     private Optional<Mistake> chargedEarly() {
         for (Order charge : orders(Vendor.CARD)) {
             for (String vendor : List.of(Vendor.FLIGHTS, Vendor.HOTEL)) {
-                if (orders(vendor).stream()
-                        .noneMatch(it -> it.accepted() && it.at() < charge.at())) {
-                    return Optional.of(
-                            Mistake.at(
-                                    charge.at(),
-                                    "n1 tries to charge the card before %s."
-                                            .formatted(booked(vendor, "is"))));
+                if (orders(vendor).stream().noneMatch(it -> it.accepted() && it.at() < charge.at())) {
+                    return Optional.of(Mistake.at(
+                            charge.at(), "n1 tries to charge the card before %s.".formatted(booked(vendor, "is"))));
                 }
             }
         }
@@ -56,33 +49,23 @@ record Trip(Run run, String name, List<Answer> answers, int settled) {
 
     private Optional<Mistake> wrong(Answer answer) {
         if (!answer.isOk()) {
-            boolean crashed =
-                    run.faults().stream()
-                            .anyMatch(it ->
-                                    it.hits(Fault.Kind.CRASH, answer.server())
-                                            && it.overlaps(answer.start(), answer.end()));
-            String sentence =
-                    answer.outcome() == Answer.Outcome.REFUSED
-                            ? "n1 refuses the request for "
-                                    + name
-                                    + ", instead of replying true or false."
-                            : "The customer gets no response about " + name + " within 2 seconds.";
+            boolean crashed = run.faults().stream()
+                    .anyMatch(it ->
+                            it.hits(Fault.Kind.CRASH, answer.server()) && it.overlaps(answer.start(), answer.end()));
+            String sentence = answer.outcome() == Answer.Outcome.REFUSED
+                    ? "n1 refuses the request for " + name + ", instead of replying true or false."
+                    : "The customer gets no response about " + name + " within 2 seconds.";
             return crashed ? Optional.empty() : Optional.of(Mistake.in(answer, sentence));
         }
         if (!(answer.result() instanceof Boolean confirmed)) {
-            return Optional.of(
-                    Mistake.in(
-                            answer,
-                            "n1 replies %s, instead of true or false."
-                                    .formatted(Values.text(answer.result()))));
+            return Optional.of(Mistake.in(
+                    answer, "n1 replies %s, instead of true or false.".formatted(Values.text(answer.result()))));
         }
         Answer first = answers.stream().filter(Answer::isOk).findFirst().orElseThrow();
         if (!confirmed.equals(first.result())) {
-            return Optional.of(
-                    Mistake.in(
-                            List.of(first, answer),
-                            "For %s, n1 first replies %s, and then %s."
-                                    .formatted(name, first.result(), confirmed)));
+            return Optional.of(Mistake.in(
+                    List.of(first, answer),
+                    "For %s, n1 first replies %s, and then %s.".formatted(name, first.result(), confirmed)));
         }
         return confirmed ? incomplete(answer) : givenUp(answer);
     }
@@ -94,15 +77,10 @@ record Trip(Run run, String name, List<Answer> answers, int settled) {
                     orders(vendor).stream().filter(it -> it.holds(replied)).findFirst();
             if (order.isEmpty()) {
                 return Optional.of(
-                        Mistake.in(
-                                confirmed,
-                                "n1 confirms the trip, but %s."
-                                        .formatted(booked(vendor, "isn't"))));
+                        Mistake.in(confirmed, "n1 confirms the trip, but %s.".formatted(booked(vendor, "isn't"))));
             }
             if (order.get().canceled() != Vendor.NEVER) {
-                String sentence =
-                        "n1 confirms the trip to %s, and then %s."
-                                .formatted(name, canceled(vendor));
+                String sentence = "n1 confirms the trip to %s, and then %s.".formatted(name, canceled(vendor));
                 return Optional.of(
                         new Mistake(sentence, List.of(confirmed), order.get().canceled(), 0));
             }
@@ -111,30 +89,23 @@ record Trip(Run run, String name, List<Answer> answers, int settled) {
     }
 
     private Optional<Mistake> givenUp(Answer failed) {
-        boolean refused =
-                Vendor.NAMES.stream()
-                        .flatMap(it -> orders(it).stream())
-                        .anyMatch(it -> !it.accepted() && it.at() < failed.end());
-        boolean troubled =
-                run.faults().stream().anyMatch(it -> it.at() <= failed.end())
-                        || run.answers().stream()
-                                .anyMatch(it ->
-                                        it.is(Vendor.FAIL_CANCELLATIONS)
-                                                && it.start() <= failed.end());
+        boolean refused = Vendor.NAMES.stream()
+                .flatMap(it -> orders(it).stream())
+                .anyMatch(it -> !it.accepted() && it.at() < failed.end());
+        boolean troubled = run.faults().stream().anyMatch(it -> it.at() <= failed.end())
+                || run.answers().stream()
+                        .anyMatch(it -> it.is(Vendor.FAIL_CANCELLATIONS) && it.start() <= failed.end());
         return refused || (troubled && !answers.stream().allMatch(Answer::last))
                 ? Optional.empty()
-                : Optional.of(
-                        Mistake.in(
-                                failed,
-                                "Everything works and nobody has refused, but n1 gives up on the trip to %s."
-                                        .formatted(name)));
+                : Optional.of(Mistake.in(
+                        failed,
+                        "Everything works and nobody has refused, but n1 gives up on the trip to %s.".formatted(name)));
     }
 
     private Optional<Mistake> leftOver() {
-        List<String> holding =
-                Vendor.NAMES.stream()
-                        .filter(it -> orders(it).stream().anyMatch(order -> order.holds(settled)))
-                        .toList();
+        List<String> holding = Vendor.NAMES.stream()
+                .filter(it -> orders(it).stream().anyMatch(order -> order.holds(settled)))
+                .toList();
         if (holding.isEmpty()) {
             return Optional.empty();
         }
@@ -143,25 +114,20 @@ record Trip(Run run, String name, List<Answer> answers, int settled) {
                 answers.stream().filter(it -> Boolean.FALSE.equals(it.result())).findFirst();
         if (failed.isPresent()) {
             String sentence = "The customer hears that the trip failed, but %s.".formatted(left);
-            return Optional.of(
-                    new Mistake(
-                            sentence,
-                            List.of(failed.get()),
-                            Math.max(settled, failed.get().end()),
-                            0));
+            return Optional.of(new Mistake(
+                    sentence,
+                    List.of(failed.get()),
+                    Math.max(settled, failed.get().end()),
+                    0));
         }
         if (answers.stream().allMatch(it -> it.last() || it.outcome() == Answer.Outcome.REFUSED)) {
-            return Optional.of(
-                    Mistake.at(settled, "n1 hasn't accepted the request, but %s.".formatted(left)));
+            return Optional.of(Mistake.at(settled, "n1 hasn't accepted the request, but %s.".formatted(left)));
         }
         return Vendor.NAMES.stream()
                 .filter(it -> !holding.contains(it))
                 .findFirst()
                 .map(missing ->
-                        Mistake.at(
-                                settled,
-                                "In the end, %s, but %s."
-                                        .formatted(left, booked(missing, "isn't"))));
+                        Mistake.at(settled, "In the end, %s, but %s.".formatted(left, booked(missing, "isn't"))));
     }
 
     private List<Order> orders(String vendor) {

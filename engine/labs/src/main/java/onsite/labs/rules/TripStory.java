@@ -15,8 +15,7 @@ final class TripStory {
     static final String AGENCY = "n1";
 
     /// One name is a part of another, for programs that search their files for it.
-    private final List<String> cities =
-            new ArrayList<>(List.of("Rome", "Oslo", "Lima", "Porto", "Portofino"));
+    private final List<String> cities = new ArrayList<>(List.of("Rome", "Oslo", "Lima", "Porto", "Portofino"));
 
     private final Random random;
     private final int stage;
@@ -49,9 +48,7 @@ final class TripStory {
             askAgain(victim, victim.at() + later);
         }
         Mishaps.outlasting(faults, requests)
-                .ifPresent(at ->
-                        requests.add(
-                                Request.of(at, ++clients, Vendor.CARD, Vendor.REJECT, "Cairo")));
+                .ifPresent(at -> requests.add(Request.of(at, ++clients, Vendor.CARD, Vendor.REJECT, "Cairo")));
         requests.sort(Comparator.comparingInt(Request::at));
         return new Story(1, Requests.seed(random), requests, faults, last());
     }
@@ -107,13 +104,7 @@ final class TripStory {
         } else {
             int at = random.nextInt(3) == 0 ? victim.at() : moment(victim.at());
             int until = at + Mishaps.length(random);
-            faults.add(
-                    Fault.of(
-                            Mishaps.lateOrTwice(random),
-                            at,
-                            until,
-                            Mishaps.delay(random),
-                            link(vendor)));
+            faults.add(Fault.of(Mishaps.lateOrTwice(random), at, until, Mishaps.delay(random), link(vendor)));
         }
     }
 
@@ -145,13 +136,7 @@ final class TripStory {
             if (vendor.equals(Vendor.CARD) && random.nextInt(3) > 0) {
                 faults.add(Fault.of(Kind.LOST, victim.at(), until + 2_000, 0, link(vendor)));
             } else {
-                faults.add(
-                        Fault.of(
-                                late ? Kind.LATE : Kind.LOST,
-                                victim.at(),
-                                until,
-                                late ? step : 0,
-                                link(vendor)));
+                faults.add(Fault.of(late ? Kind.LATE : Kind.LOST, victim.at(), until, late ? step : 0, link(vendor)));
             }
         }
     }
@@ -208,27 +193,17 @@ final class TripStory {
 
     /// During the trip, during its cleanup, or when all is over.
     private void crash(Request victim) {
-        int later =
-                random.nextInt(3) > 0 ? 0 : random.nextInt(random.nextInt(3) > 0 ? 3_000 : 10_000);
+        int later = random.nextInt(3) > 0 ? 0 : random.nextInt(random.nextInt(3) > 0 ? 3_000 : 10_000);
         int at = moment(victim.at()) + later;
-        int until =
-                at
-                        + (random.nextInt(4) > 0
-                                ? Requests.between(random, 1, 3_000)
-                                : Mishaps.length(random));
+        int until = at + (random.nextInt(4) > 0 ? Requests.between(random, 1, 3_000) : Mishaps.length(random));
         faults.add(Mishaps.crash(random, at, until, AGENCY));
         if (random.nextInt(3) == 0) {
             // What n1 hasn't saved, it can't find out again in time.
-            faults.add(
-                    Fault.crash(
-                            until,
-                            until + 2_500,
-                            random.nextBoolean() ? Vendor.CARD : anyVendor()));
+            faults.add(Fault.crash(until, until + 2_500, random.nextBoolean() ? Vendor.CARD : anyVendor()));
         }
         for (int back = until; random.nextInt(3) == 0; back = faults.getLast().until()) {
             int again = moment(back - 1) + (random.nextBoolean() ? 1 : Mishaps.delay(random));
-            faults.add(
-                    Mishaps.crash(random, again, again + Requests.between(random, 1, 600), AGENCY));
+            faults.add(Mishaps.crash(random, again, again + Requests.between(random, 1, 600), AGENCY));
         }
         if (random.nextBoolean()) {
             askAgain(victim, until + Requests.pause(random));

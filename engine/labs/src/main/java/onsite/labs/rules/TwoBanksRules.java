@@ -73,17 +73,11 @@ record TwoBanksRules(int stage) implements Rules {
         for (Answer each : run.answers()) {
             boolean silent = each.outcome() == Answer.Outcome.UNKNOWN;
             if ((silent || (!each.isOk() && each.is(Balances.METHOD))) && hasNoExcuse(run, each)) {
-                String does =
-                        each.is(Transfer.METHOD)
-                                ? "neither confirms nor refuses the transfer"
-                                : silent
-                                        ? "doesn't return its balance"
-                                        : "refuses to return its balance";
+                String does = each.is(Transfer.METHOD)
+                        ? "neither confirms nor refuses the transfer"
+                        : silent ? "doesn't return its balance" : "refuses to return its balance";
                 return Optional.of(
-                        Mistake.in(
-                                each,
-                                "%s, but %s %s."
-                                        .formatted(situation(run, each), each.server(), does)));
+                        Mistake.in(each, "%s, but %s %s.".formatted(situation(run, each), each.server(), does)));
             }
         }
         return Optional.empty();
@@ -109,12 +103,8 @@ record TwoBanksRules(int stage) implements Rules {
         Optional<String> gone = gone(run);
         return gone.filter(needed::contains).isEmpty()
                 && run.answers().stream()
-                        .filter(it ->
-                                it.is(Transfer.METHOD)
-                                        && !it.equals(answer)
-                                        && it.start() <= answer.end())
-                        .noneMatch(
-                                it -> isInTheWay(it, answer) || mayWaitForever(it, gone, needed));
+                        .filter(it -> it.is(Transfer.METHOD) && !it.equals(answer) && it.start() <= answer.end())
+                        .noneMatch(it -> isInTheWay(it, answer) || mayWaitForever(it, gone, needed));
     }
 
     /// Whether no fault had begun when the request ended.
@@ -124,15 +114,12 @@ record TwoBanksRules(int stage) implements Rules {
 
     private static boolean isInTheWay(Answer transfer, Answer answer) {
         return transfer.last() == answer.last()
-                && (transfer.outcome() == Answer.Outcome.UNKNOWN
-                        || transfer.end() + APART >= answer.start());
+                && (transfer.outcome() == Answer.Outcome.UNKNOWN || transfer.end() + APART >= answer.start());
     }
 
-    private static boolean mayWaitForever(
-            Answer transfer, Optional<String> gone, List<String> needed) {
+    private static boolean mayWaitForever(Answer transfer, Optional<String> gone, List<String> needed) {
         List<String> banks = Transfer.of(transfer.request()).banks();
-        return gone.filter(banks::contains).isPresent()
-                && banks.stream().anyMatch(needed::contains);
+        return gone.filter(banks::contains).isPresent() && banks.stream().anyMatch(needed::contains);
     }
 
     /// A crash doesn't hit a server that's down already, so that one returns after all.
@@ -150,18 +137,13 @@ record TwoBanksRules(int stage) implements Rules {
             requests.add(new Transfer("n1", "n2", 1).request(10 + 200 * i, 1, "n3"));
         }
         var story = new Story(TransferStory.BANKS.size(), 1, requests, List.of(), List.of());
-        var all =
-                new ArrayList<>(
-                        List.of(
-                                Measurements.messagesPerRequest(story),
-                                Measurements.responseTime(story)));
+        var all = new ArrayList<>(List.of(Measurements.messagesPerRequest(story), Measurements.responseTime(story)));
         if (stage > 1) {
-            all.add(
-                    new Measurement(
-                            "Longest lock if the coordinator is down for a second",
-                            "ms",
-                            outages(),
-                            TwoBanksRules::longestLock));
+            all.add(new Measurement(
+                    "Longest lock if the coordinator is down for a second",
+                    "ms",
+                    outages(),
+                    TwoBanksRules::longestLock));
         }
         return all;
     }

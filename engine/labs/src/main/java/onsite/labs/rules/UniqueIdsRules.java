@@ -53,7 +53,9 @@ record UniqueIdsRules(int stage) implements Rules {
     private static boolean isWithinBounds(Fault fault, Story story) {
         var alike = story.faults().stream().filter(it -> it.hits(fault.kind(), fault.server()));
         if (fault.kind() == Fault.Kind.CLOCK) {
-            return alike.filter(it -> it.lasts(fault.at())).mapToInt(Fault::amount).sum()
+            return alike.filter(it -> it.lasts(fault.at()))
+                            .mapToInt(Fault::amount)
+                            .sum()
                     <= UniqueIdsStories.BEHIND_MAX;
         }
         return fault.kind() != Fault.Kind.CRASH || alike.count() <= CRASHES_MAX;
@@ -99,26 +101,19 @@ record UniqueIdsRules(int stage) implements Rules {
 
     private Optional<Mistake> malformed(Answer answer) {
         Object id = answer.result();
-        boolean fits =
-                isSorted()
-                        ? id instanceof Long number && number >= 0 && number <= ID_MAX
-                        : id instanceof Long || id instanceof String;
+        boolean fits = isSorted()
+                ? id instanceof Long number && number >= 0 && number <= ID_MAX
+                : id instanceof Long || id instanceof String;
         if (fits) {
             return Optional.empty();
         }
-        String flaw =
-                id instanceof Long number
-                        ? (number < 0
-                                ? "is negative"
-                                : "needs "
-                                        + (Long.SIZE - Long.numberOfLeadingZeros(number))
-                                        + " bits instead of 53")
-                        : (isSorted() ? "isn't an integer" : "is neither a string nor an integer");
-        return Optional.of(
-                Mistake.in(
-                        answer,
-                        "%s returns the ID %s, which %s."
-                                .formatted(answer.server(), Values.text(id), flaw)));
+        String flaw = id instanceof Long number
+                ? (number < 0
+                        ? "is negative"
+                        : "needs " + (Long.SIZE - Long.numberOfLeadingZeros(number)) + " bits instead of 53")
+                : (isSorted() ? "isn't an integer" : "is neither a string nor an integer");
+        return Optional.of(Mistake.in(
+                answer, "%s returns the ID %s, which %s.".formatted(answer.server(), Values.text(id), flaw)));
     }
 
     private static Optional<Mistake> repeated(List<Answer> ids) {
@@ -127,13 +122,11 @@ record UniqueIdsRules(int stage) implements Rules {
             Answer first = seen.putIfAbsent(String.valueOf(each.result()), each);
             if (first != null) {
                 String id = Values.text(each.result());
-                return Optional.of(
-                        Mistake.in(
-                                List.of(first, each),
-                                first.server().equals(each.server())
-                                        ? "%s returns the ID %s twice.".formatted(each.server(), id)
-                                        : "%s and %s both return the ID %s."
-                                                .formatted(first.server(), each.server(), id)));
+                return Optional.of(Mistake.in(
+                        List.of(first, each),
+                        first.server().equals(each.server())
+                                ? "%s returns the ID %s twice.".formatted(each.server(), id)
+                                : "%s and %s both return the ID %s.".formatted(first.server(), each.server(), id)));
             }
         }
         return Optional.empty();
@@ -141,61 +134,53 @@ record UniqueIdsRules(int stage) implements Rules {
 
     /// Addresses are unique in a simulated run, but real ones aren't.
     private static Optional<Mistake> borrowed(List<Answer> ids) {
-        if (!ids.stream()
-                        .allMatch(
-                                it -> it.result() instanceof String id && id.contains(it.address()))
+        if (!ids.stream().allMatch(it -> it.result() instanceof String id && id.contains(it.address()))
                 || ids.stream().map(it -> it.request().client()).distinct().count() < ADDRESSES) {
             return Optional.empty();
         }
         Answer last = ids.getLast();
-        return Optional.of(
-                Mistake.in(
-                        last,
-                        "%s builds the ID %s from the client's address, which real clients reuse."
-                                .formatted(last.server(), Values.text(last.result()))));
+        return Optional.of(Mistake.in(
+                last,
+                "%s builds the ID %s from the client's address, which real clients reuse."
+                        .formatted(last.server(), Values.text(last.result()))));
     }
 
     /// Only a crash excuses a server.
     private static Optional<Mistake> closed(Run run) {
         return run.answers().stream()
                 .filter(it -> !it.isOk())
-                .filter(it ->
-                        run.faults().stream()
-                                .noneMatch(fault ->
-                                        fault.hits(Fault.Kind.CRASH, it.server())
-                                                && Checks.matters(run, fault, it)))
+                .filter(it -> run.faults().stream()
+                        .noneMatch(
+                                fault -> fault.hits(Fault.Kind.CRASH, it.server()) && Checks.matters(run, fault, it)))
                 .findFirst()
-                .map(it ->
-                        Mistake.in(
-                                it,
-                                "%s is up, but client %d gets no ID from it."
-                                        .formatted(it.server(), it.request().client())));
+                .map(it -> Mistake.in(
+                        it,
+                        "%s is up, but client %d gets no ID from it."
+                                .formatted(it.server(), it.request().client())));
     }
 
     private static Optional<Mistake> unsorted(Run run, List<Answer> ids) {
         for (String server : run.servers()) {
-            List<Answer> own = ids.stream().filter(it -> it.server().equals(server)).toList();
+            List<Answer> own =
+                    ids.stream().filter(it -> it.server().equals(server)).toList();
             Optional<Mistake> found = smaller(own, Answer::before, "before");
             if (found.isPresent()) {
                 return found;
             }
         }
-        return smaller(
-                ids,
-                (first, second) -> second.start() - first.end() > ROUGHLY,
-                "more than 10 seconds earlier");
+        return smaller(ids, (first, second) -> second.start() - first.end() > ROUGHLY, "more than 10 seconds earlier");
     }
 
     /// Finds an ID that's smaller than one that precedes it, in one pass, because there are
     /// thousands.
     ///
     /// @param ids in the order in which they ended
-    private static Optional<Mistake> smaller(
-            List<Answer> ids, BiPredicate<Answer, Answer> precedes, String when) {
+    private static Optional<Mistake> smaller(List<Answer> ids, BiPredicate<Answer, Answer> precedes, String when) {
         int preceding = 0;
         Answer largest = null;
-        for (Answer each :
-                ids.stream().sorted(Comparator.comparingInt(Answer::startPosition)).toList()) {
+        for (Answer each : ids.stream()
+                .sorted(Comparator.comparingInt(Answer::startPosition))
+                .toList()) {
             for (; precedes.test(ids.get(preceding), each); preceding++) {
                 if (largest == null || number(ids.get(preceding)) > number(largest)) {
                     largest = ids.get(preceding);
@@ -203,16 +188,10 @@ record UniqueIdsRules(int stage) implements Rules {
             }
             if (largest != null && number(each) < number(largest)) {
                 String who = largest.server().equals(each.server()) ? "it" : largest.server();
-                return Optional.of(
-                        Mistake.in(
-                                List.of(largest, each),
-                                "%s returns %d, but %s returned the larger ID %d %s."
-                                        .formatted(
-                                                each.server(),
-                                                number(each),
-                                                who,
-                                                number(largest),
-                                                when)));
+                return Optional.of(Mistake.in(
+                        List.of(largest, each),
+                        "%s returns %d, but %s returned the larger ID %d %s."
+                                .formatted(each.server(), number(each), who, number(largest), when)));
             }
         }
         return Optional.empty();
@@ -230,7 +209,6 @@ record UniqueIdsRules(int stage) implements Rules {
             requests.add(Request.of(100 + i / 8 * 100, 1 + i % 8, "n1", UniqueIdsStories.NEW_ID));
         }
         return List.of(
-                Measurements.responseTime(
-                        new Story(UniqueIdsStories.SERVERS, 1, requests, List.of(), List.of())));
+                Measurements.responseTime(new Story(UniqueIdsStories.SERVERS, 1, requests, List.of(), List.of())));
     }
 }

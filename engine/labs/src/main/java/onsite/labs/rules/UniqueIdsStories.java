@@ -33,10 +33,7 @@ final class UniqueIdsStories {
         this.random = random;
         this.sorted = sorted;
         this.target = Requests.anyServer(random, SERVERS);
-        this.at =
-                random.nextInt(4) == 0
-                        ? 2_000 - Requests.pause(random)
-                        : 10 + Requests.pause(random);
+        this.at = random.nextInt(4) == 0 ? 2_000 - Requests.pause(random) : 10 + Requests.pause(random);
     }
 
     Story story(int size) {
@@ -50,9 +47,7 @@ final class UniqueIdsStories {
             }
         }
         if (random.nextInt(4) == 0) {
-            faults.add(
-                    Fault.of(
-                            Fault.Kind.CUT, 1, at + 1_000, 0, Requests.anyServer(random, SERVERS)));
+            faults.add(Fault.of(Fault.Kind.CUT, 1, at + 1_000, 0, Requests.anyServer(random, SERVERS)));
         }
         boolean later = sorted && random.nextInt(4) == 0;
         return new Story(
@@ -91,9 +86,7 @@ final class UniqueIdsStories {
         }
         int most = IDS_MAX - 2 * SERVERS - CLIENTS;
         int atOnce = random.nextBoolean() ? 1 : 4;
-        for (int left = random.nextInt(3) == 0 ? most : Requests.between(random, 60, 1_100);
-                left > 0;
-                left--) {
+        for (int left = random.nextInt(3) == 0 ? most : Requests.between(random, 60, 1_100); left > 0; left--) {
             at += left % atOnce == 0 ? 1 : 0;
             ask(target);
         }
@@ -113,8 +106,7 @@ final class UniqueIdsStories {
             }
         }
         String other = Requests.anyServer(random, SERVERS);
-        faults.add(
-                Fault.of(Fault.Kind.CLOCK, at, at + 2 * UniqueIdsRules.ROUGHLY, BEHIND_MAX, other));
+        faults.add(Fault.of(Fault.Kind.CLOCK, at, at + 2 * UniqueIdsRules.ROUGHLY, BEHIND_MAX, other));
         at += UniqueIdsRules.ROUGHLY + 1;
         ask(other);
     }
@@ -122,21 +114,14 @@ final class UniqueIdsStories {
     private void trouble() {
         boolean jumps = sorted && random.nextInt(3) > 0;
         if (jumps) {
-            int left =
-                    BEHIND_MAX
-                            - faults.stream()
-                                    .filter(it -> it.kind() == Fault.Kind.CLOCK && it.lasts(at))
-                                    .mapToInt(Fault::amount)
-                                    .sum();
+            int left = BEHIND_MAX
+                    - faults.stream()
+                            .filter(it -> it.kind() == Fault.Kind.CLOCK && it.lasts(at))
+                            .mapToInt(Fault::amount)
+                            .sum();
             if (left > 0) {
                 int by = random.nextInt(4) == 0 ? left : Requests.between(random, 1, left);
-                faults.add(
-                        Fault.of(
-                                Fault.Kind.CLOCK,
-                                at,
-                                at + Requests.between(random, 100, 5_000),
-                                by,
-                                target));
+                faults.add(Fault.of(Fault.Kind.CLOCK, at, at + Requests.between(random, 100, 5_000), by, target));
             }
         }
         if (!jumps || random.nextBoolean()) {

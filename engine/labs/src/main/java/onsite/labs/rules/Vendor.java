@@ -75,8 +75,7 @@ final class Vendor implements Service {
             turn.reply(sender, null);
         } else if (turn.is("order")) {
             contacts.add(new Contact(turn.now(), "order"));
-            turn.send(
-                    sender, "ordered", turn.text(1), order(turn.text(1), turn.text(2), turn.now()));
+            turn.send(sender, "ordered", turn.text(1), order(turn.text(1), turn.text(2), turn.now()));
         } else if (turn.is("cancel")) {
             contacts.add(new Contact(turn.now(), "cancel"));
             turn.send(sender, "canceled", turn.text(1), cancel(turn.text(1), turn.now()));
@@ -86,8 +85,7 @@ final class Vendor implements Service {
     }
 
     private boolean order(String key, String trip, int now) {
-        return orders.computeIfAbsent(
-                        key, _ -> new Order(trip, now, !rejected.contains(trip), NEVER))
+        return orders.computeIfAbsent(key, _ -> new Order(trip, now, !rejected.contains(trip), NEVER))
                 .holds(now);
     }
 
@@ -109,11 +107,7 @@ final class Vendor implements Service {
     public Map<String, Object> knows() {
         var states = new LinkedHashMap<String, String>();
         orders.forEach((key, order) ->
-                states.put(
-                        key,
-                        !order.accepted()
-                                ? "refused"
-                                : order.canceled() == NEVER ? "booked" : "canceled"));
+                states.put(key, !order.accepted() ? "refused" : order.canceled() == NEVER ? "booked" : "canceled"));
         return Map.of("orders", states);
     }
 }

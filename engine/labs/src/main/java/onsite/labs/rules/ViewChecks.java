@@ -48,8 +48,7 @@ final class ViewChecks {
 
     Optional<Mistake> firstMistake() {
         return Stream.of(
-                        run.answers().stream()
-                                .map(it -> it.isOk() ? wrongCount(it) : unanswered(it)),
+                        run.answers().stream().map(it -> it.isOk() ? wrongCount(it) : unanswered(it)),
                         database.videos().stream().map(this::tooMany),
                         views.keySet().stream().map(this::tooFew),
                         run.memories().stream().map(this::tooLarge),
@@ -66,7 +65,8 @@ final class ViewChecks {
             int counted = 0;
             for (Map.Entry<Integer, Long> write : database.history(video).entrySet()) {
                 if (counted < confirmed.size()) {
-                    longest = Math.max(longest, write.getKey() - confirmed.get(counted).end());
+                    longest = Math.max(
+                            longest, write.getKey() - confirmed.get(counted).end());
                 }
                 counted = write.getValue().intValue();
             }
@@ -79,7 +79,9 @@ final class ViewChecks {
     }
 
     private List<Answer> confirmed(String video) {
-        return views.getOrDefault(video, List.of()).stream().filter(Answer::isOk).toList();
+        return views.getOrDefault(video, List.of()).stream()
+                .filter(Answer::isOk)
+                .toList();
     }
 
     private long sent(String video, int time) {
@@ -91,21 +93,20 @@ final class ViewChecks {
     /// Whether n1 was down, or may have been waiting for a slow disk.
     private boolean wasHeldUp(int from, int to) {
         return disruptions.stream()
-                .anyMatch(it ->
-                        it.is(Kind.SLOW_DISK)
-                                ? it.touches(from - IDLE, to)
-                                : it.fault().hits(Kind.CRASH, "n1") && it.touches(from, to));
+                .anyMatch(it -> it.is(Kind.SLOW_DISK)
+                        ? it.touches(from - IDLE, to)
+                        : it.fault().hits(Kind.CRASH, "n1") && it.touches(from, to));
     }
 
     private Optional<Mistake> unanswered(Answer answer) {
         if (wasHeldUp(answer.start(), answer.end())) {
             return Optional.empty();
         }
-        String sentence =
-                answer.outcome() == Answer.Outcome.REFUSED
-                        ? "n1 is up, but it refuses client %d."
-                        : "n1 is up, but client %d gets no response within half a second.";
-        return Optional.of(Mistake.in(answer, sentence.formatted(answer.request().client())));
+        String sentence = answer.outcome() == Answer.Outcome.REFUSED
+                ? "n1 is up, but it refuses client %d."
+                : "n1 is up, but client %d gets no response within half a second.";
+        return Optional.of(
+                Mistake.in(answer, sentence.formatted(answer.request().client())));
     }
 
     private Optional<Mistake> wrongCount(Answer read) {
@@ -115,10 +116,7 @@ final class ViewChecks {
         String video = video(read);
         if (!(read.result() instanceof Long count)) {
             return Optional.of(
-                    Mistake.in(
-                            read,
-                            "n1 returns %s as the number of views."
-                                    .formatted(Values.text(read.result()))));
+                    Mistake.in(read, "n1 returns %s as the number of views.".formatted(Values.text(read.result()))));
         }
         long confirmed = confirmed(video).stream().filter(it -> it.before(read)).count();
         long sent = sent(video, read.end());
@@ -133,22 +131,18 @@ final class ViewChecks {
         } else {
             return Optional.empty();
         }
-        return Optional.of(
-                Mistake.in(read, "%s of %s, but n1 returns %d.".formatted(known, video, count)));
+        return Optional.of(Mistake.in(read, "%s of %s, but n1 returns %d.".formatted(known, video, count)));
     }
 
     private Optional<Mistake> tooMany(String video) {
         return database.history(video).entrySet().stream()
                 .filter(write -> write.getValue() > sent(video, write.getKey()))
                 .findFirst()
-                .map(write ->
-                        Mistake.at(
-                                write.getKey(),
-                                "Clients sent %s of %s, but the database counts %d."
-                                        .formatted(
-                                                Checks.count(sent(video, write.getKey()), "view"),
-                                                video,
-                                                write.getValue())));
+                .map(write -> Mistake.at(
+                        write.getKey(),
+                        "Clients sent %s of %s, but the database counts %d."
+                                .formatted(
+                                        Checks.count(sent(video, write.getKey()), "view"), video, write.getValue())));
     }
 
     private Optional<Mistake> tooFew(String video) {
@@ -156,19 +150,13 @@ final class ViewChecks {
         for (int i = 0; i < confirmed.size(); i++) {
             int due = due(confirmed.get(i).end() + LAG_MAX);
             if (due <= run.now() && database.count(video, due) <= i) {
-                String when =
-                        due == confirmed.get(i).end() + LAG_MAX
-                                ? "2 seconds later"
-                                : "after 5 seconds in which everything works";
-                return Optional.of(
-                        Mistake.at(
-                                due,
-                                "n1 confirmed %s of %s, but %s, the database has %d."
-                                        .formatted(
-                                                Checks.count(i + 1L, "view"),
-                                                video,
-                                                when,
-                                                database.count(video, due))));
+                String when = due == confirmed.get(i).end() + LAG_MAX
+                        ? "2 seconds later"
+                        : "after 5 seconds in which everything works";
+                return Optional.of(Mistake.at(
+                        due,
+                        "n1 confirmed %s of %s, but %s, the database has %d."
+                                .formatted(Checks.count(i + 1L, "view"), video, when, database.count(video, due))));
             }
         }
         return Optional.empty();
@@ -190,11 +178,8 @@ final class ViewChecks {
             int first = times.get(i - WRITES_MAX);
             int last = times.get(i);
             if (last - first < SECOND && !wasHeldUp(first, last)) {
-                return Optional.of(
-                        Mistake.at(
-                                last,
-                                "n1 sends the database 11 writes within %d ms."
-                                        .formatted(Math.max(1, last - first))));
+                return Optional.of(Mistake.at(
+                        last, "n1 sends the database 11 writes within %d ms.".formatted(Math.max(1, last - first))));
             }
         }
         return Optional.empty();
@@ -210,10 +195,9 @@ final class ViewChecks {
                         .anyMatch(it -> it.start() <= memory.at() && it.end() > since)) {
             return Optional.empty();
         }
-        return Optional.of(
-                Mistake.at(
-                        memory.at(),
-                        "No view has come for a second, but n1's %s still hold more than 2,000 characters."
-                                .formatted(fields > CHARACTERS_MAX ? "fields" : "files")));
+        return Optional.of(Mistake.at(
+                memory.at(),
+                "No view has come for a second, but n1's %s still hold more than 2,000 characters."
+                        .formatted(fields > CHARACTERS_MAX ? "fields" : "files")));
     }
 }

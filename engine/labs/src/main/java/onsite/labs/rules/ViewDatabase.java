@@ -39,11 +39,9 @@ final class ViewDatabase implements Service {
         }
         String batch = turn.text(1);
         if (!(turn.value(2) instanceof Map<?, ?> views)
-                || !views.values().stream()
-                        .allMatch(it -> it instanceof Long n && n >= 0 && n < 1L << 40)) {
+                || !views.values().stream().allMatch(it -> it instanceof Long n && n >= 0 && n < 1L << 40)) {
             throw new Misuse(
-                    "db needs a map from videos to numbers of views for add, not "
-                            + Values.text(turn.value(2)));
+                    "db needs a map from videos to numbers of views for add, not " + Values.text(turn.value(2)));
         }
         if (batches.add(batch)) {
             views.forEach((video, more) -> add(String.valueOf(video), (Long) more, turn.now()));

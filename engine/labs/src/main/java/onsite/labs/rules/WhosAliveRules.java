@@ -69,7 +69,8 @@ record WhosAliveRules(int stage) implements Rules {
                 }
             } else if (fault.kind() == Kind.CRASH) {
                 if ((stage < 3 && !forever)
-                        || crashes(story.faults(), fault.server(), fault.at(), fault.until()).size()
+                        || crashes(story.faults(), fault.server(), fault.at(), fault.until())
+                                        .size()
                                 > 1) {
                     return false;
                 }
@@ -94,8 +95,7 @@ record WhosAliveRules(int stage) implements Rules {
     public Optional<Mistake> wrong(Run run) {
         return run.answers().stream()
                 .filter(Answer::isOk)
-                .flatMap(
-                        answer -> wrongList(run, answer).map(it -> Mistake.in(answer, it)).stream())
+                .flatMap(answer -> wrongList(run, answer).map(it -> Mistake.in(answer, it)).stream())
                 .findFirst()
                 .or(() -> Checks.available(run, 1))
                 .or(() -> tooManyMessages(run));
@@ -105,15 +105,12 @@ record WhosAliveRules(int stage) implements Rules {
         String asked = answer.server();
         if (!(answer.result() instanceof List<?> listed)) {
             return Optional.of(
-                    "%s returns %s instead of a list of servers."
-                            .formatted(asked, Values.text(answer.result())));
+                    "%s returns %s instead of a list of servers.".formatted(asked, Values.text(answer.result())));
         }
         var seen = new HashSet<String>();
         for (Object each : listed) {
             if (!(each instanceof String name) || !run.servers().contains(name)) {
-                return Optional.of(
-                        "%s lists %s, but there's no such server."
-                                .formatted(asked, Values.text(each)));
+                return Optional.of("%s lists %s, but there's no such server.".formatted(asked, Values.text(each)));
             }
             if (!seen.add(name)) {
                 return Optional.of("%s lists %s twice.".formatted(asked, name));
@@ -125,10 +122,7 @@ record WhosAliveRules(int stage) implements Rules {
         }
         return run.servers().stream()
                 .flatMap(server ->
-                        (seen.contains(server)
-                                        ? dead(run, answer, server)
-                                        : alive(run, answer, server))
-                                .stream())
+                        (seen.contains(server) ? dead(run, answer, server) : alive(run, answer, server)).stream())
                 .findFirst();
     }
 
@@ -137,21 +131,16 @@ record WhosAliveRules(int stage) implements Rules {
         return crashes(run.faults(), server, answer.end(), answer.end()).stream()
                 .filter(crash -> crash.at() <= answer.start() - WhosAliveStories.NOTICE)
                 .findFirst()
-                .map(crash ->
-                        "%s has been down for %s, but %s lists it."
-                                .formatted(
-                                        server,
-                                        seconds(answer.start() - crash.at()),
-                                        answer.server()));
+                .map(crash -> "%s has been down for %s, but %s lists it."
+                        .formatted(server, seconds(answer.start() - crash.at()), answer.server()));
     }
 
     /// Why the server should be on the list.
     private static Optional<String> alive(Run run, Answer answer, String server) {
-        int back =
-                crashes(run.faults(), server, 0, answer.end()).stream()
-                        .mapToInt(Fault::until)
-                        .max()
-                        .orElse(0);
+        int back = crashes(run.faults(), server, 0, answer.end()).stream()
+                .mapToInt(Fault::until)
+                .max()
+                .orElse(0);
         if (back > 0 && back > answer.start() - WhosAliveStories.NOTICE) {
             return Optional.empty();
         }
@@ -159,8 +148,7 @@ record WhosAliveRules(int stage) implements Rules {
             return Optional.of(server + " doesn't list itself.");
         }
         String state = back == 0 ? "is up" : "has been back for " + seconds(answer.start() - back);
-        return Optional.of(
-                "%s %s, but %s doesn't list it.".formatted(server, state, answer.server()));
+        return Optional.of("%s %s, but %s doesn't list it.".formatted(server, state, answer.server()));
     }
 
     /// Servers get one second's worth on top, because a story may end right after a burst.
@@ -169,15 +157,14 @@ record WhosAliveRules(int stage) implements Rules {
         return run.servers().stream()
                 .filter(server -> run.network().messagesFrom(server) > allowed)
                 .findFirst()
-                .map(server ->
-                        Mistake.at(
-                                run.now(),
-                                "%s sends %d messages in %s, but the limit is %d a second."
-                                        .formatted(
-                                                server,
-                                                run.network().messagesFrom(server),
-                                                seconds(run.now()),
-                                                MESSAGES_PER_SECOND_MAX)));
+                .map(server -> Mistake.at(
+                        run.now(),
+                        "%s sends %d messages in %s, but the limit is %d a second."
+                                .formatted(
+                                        server,
+                                        run.network().messagesFrom(server),
+                                        seconds(run.now()),
+                                        MESSAGES_PER_SECOND_MAX)));
     }
 
     private static String seconds(int milliseconds) {
@@ -204,18 +191,13 @@ record WhosAliveRules(int stage) implements Rules {
                         "",
                         idle,
                         run -> 1_000.0 * run.network().messages() / servers / run.now()),
-                new Measurement(
-                        "Time to notice a crash",
-                        "ms",
-                        story,
-                        run -> noticed(run, crash) - crash.at()));
+                new Measurement("Time to notice a crash", "ms", story, run -> noticed(run, crash) - crash.at()));
     }
 
     /// When the first round of requests began from which on nobody listed the server.
     private static int noticed(Run run, Fault crash) {
         return run.answers().stream()
-                .filter(it ->
-                        it.result() instanceof List<?> listed && listed.contains(crash.server()))
+                .filter(it -> it.result() instanceof List<?> listed && listed.contains(crash.server()))
                 .mapToInt(it -> it.start() + 100)
                 .max()
                 .orElse(crash.at());

@@ -122,10 +122,7 @@ final class WhosAliveStories {
     /// Too soon to be missed, while the news spreads, or when everybody knows.
     private void crashAndReturn(String server, int at) {
         boolean isFirst = changes.isEmpty();
-        int down =
-                random.nextBoolean()
-                        ? Requests.between(random, 2, 1_000)
-                        : 10 + random.nextInt(NOTICE + 2_000);
+        int down = random.nextBoolean() ? Requests.between(random, 2, 1_000) : 10 + random.nextInt(NOTICE + 2_000);
         int back = at + (lingers && isFirst && random.nextBoolean() ? NOTICE + LONG : down);
         faults.add(Fault.crash(at, back, server));
         changes.addAll(List.of(at, back));
@@ -152,16 +149,12 @@ final class WhosAliveStories {
     /// One of them is aimed at a crash, or at the time after a change. Often, they all hit the same
     /// server, as soon as they may.
     private void addHiccups(int end) {
-        int period =
-                Hiccups.LENGTH + Hiccups.QUIET + (random.nextBoolean() ? 0 : random.nextInt(1_000));
+        int period = Hiccups.LENGTH + Hiccups.QUIET + (random.nextBoolean() ? 0 : random.nextInt(1_000));
         Fault target = faults.get(random.nextInt(faults.size()));
-        boolean lastWords =
-                target.kind() == Kind.CRASH && target.at() > 1 && random.nextInt(3) == 0;
-        int aimed =
-                lastWords
-                        ? Math.max(1, target.at() - Requests.between(random, 30, 300))
-                        : changes.get(random.nextInt(changes.size()))
-                                - random.nextInt(random.nextBoolean() ? 100 : period);
+        boolean lastWords = target.kind() == Kind.CRASH && target.at() > 1 && random.nextInt(3) == 0;
+        int aimed = lastWords
+                ? Math.max(1, target.at() - Requests.between(random, 30, 300))
+                : changes.get(random.nextInt(changes.size())) - random.nextInt(random.nextBoolean() ? 100 : period);
         boolean relentless = random.nextInt(3) == 0;
         String unlucky = anyServer();
         for (int at = Math.max(1, aimed % period); at + Hiccups.LENGTH < end; at += period) {
@@ -201,8 +194,7 @@ final class WhosAliveStories {
     }
 
     private void ask(int at, String server) {
-        if (faults.stream()
-                .noneMatch(it -> it.hits(Kind.CRASH, server) && it.overlaps(at, at + 1))) {
+        if (faults.stream().noneMatch(it -> it.hits(Kind.CRASH, server) && it.overlaps(at, at + 1))) {
             requests.add(Request.of(at, Integer.parseInt(server.substring(1)), server, LIST));
         }
     }

@@ -93,15 +93,12 @@ record WriteLaterRules(int stage) implements Rules {
                         "Writes per 1,000 views",
                         "",
                         story,
-                        run ->
-                                1_000.0
-                                        * run.network().timesSent("n1", ViewDatabase.NAME).size()
-                                        / run.answers().size()),
-                new Measurement(
-                        "Longest wait for the database",
-                        "ms",
-                        story,
-                        run -> new ViewChecks(run).longestLag()),
+                        run -> 1_000.0
+                                * run.network()
+                                        .timesSent("n1", ViewDatabase.NAME)
+                                        .size()
+                                / run.answers().size()),
+                new Measurement("Longest wait for the database", "ms", story, run -> new ViewChecks(run).longestLag()),
                 Measurements.responseTime(story));
     }
 }

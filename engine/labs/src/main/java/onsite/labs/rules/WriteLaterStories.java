@@ -12,9 +12,7 @@ import onsite.labs.world.Story;
 final class WriteLaterStories {
     private static final String DB = ViewDatabase.NAME;
     private static final List<String> VIDEOS =
-            List.of(
-                    "cats", "dogs", "owls", "bees", "ants", "eels", "yaks", "emus", "cows", "hens",
-                    "pigs", "rats");
+            List.of("cats", "dogs", "owls", "bees", "ants", "eels", "yaks", "emus", "cows", "hens", "pigs", "rats");
 
     private final Random random;
     private final int stage;
@@ -103,14 +101,7 @@ final class WriteLaterStories {
     private void oldResponses() {
         int from = at;
         views(random.nextInt(4, 14), random.nextInt(150, 700));
-        faults.add(
-                Fault.of(
-                        Mishaps.lateOrTwice(random),
-                        from,
-                        at,
-                        Mishaps.longDelay(random),
-                        DB,
-                        "n1"));
+        faults.add(Fault.of(Mishaps.lateOrTwice(random), from, at, Mishaps.longDelay(random), DB, "n1"));
         faults.add(Fault.of(Kind.LOST, random.nextInt(from, at), at + 2_000, 0, "n1", DB));
         if (stage > 1 && random.nextBoolean()) {
             crash(random.nextInt(from, at));
@@ -152,15 +143,13 @@ final class WriteLaterStories {
     }
 
     private void ask(String method) {
-        requests.add(
-                Request.of(at, requests.size() + 1, "n1", method, Mishaps.any(random, videos)));
+        requests.add(Request.of(at, requests.size() + 1, "n1", method, Mishaps.any(random, videos)));
     }
 
     private Story story() {
-        List<Request> last =
-                videos.stream()
-                        .map(it -> Request.of(0, 1, "n1", WriteLaterRules.VIEWS, it))
-                        .toList();
+        List<Request> last = videos.stream()
+                .map(it -> Request.of(0, 1, "n1", WriteLaterRules.VIEWS, it))
+                .toList();
         return new Story(1, Requests.seed(random), requests, faults, last);
     }
 }

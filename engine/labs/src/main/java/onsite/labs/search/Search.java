@@ -88,20 +88,19 @@ public final class Search {
     /// After a failure, the runs that have begun still end. A simpler one shrinks faster.
     private void play(int count, IntFunction<Run> each)
             throws IOException, InterruptedException, Rejected, Program.Halted {
-        Iterator<Run> runs =
-                new Iterator<>() {
-                    private int number;
+        Iterator<Run> runs = new Iterator<>() {
+            private int number;
 
-                    @Override
-                    public boolean hasNext() {
-                        return number < count && simplest.isEmpty() && !tooSlow;
-                    }
+            @Override
+            public boolean hasNext() {
+                return number < count && simplest.isEmpty() && !tooSlow;
+            }
 
-                    @Override
-                    public Run next() {
-                        return each.apply(number++);
-                    }
-                };
+            @Override
+            public Run next() {
+                return each.apply(number++);
+            }
+        };
         try {
             program.play(runs, this::ended);
         } catch (Program.Halted halted) {
@@ -116,16 +115,12 @@ public final class Search {
             simplest = simplest.filter(best -> size(best) <= size(run)).or(() -> Optional.of(run));
         } else if (simplest.isEmpty()) {
             if (passed < CALM) {
-                run.habits()
-                        .forEach((kind, times) ->
-                                habits.merge(kind, (double) times / CALM, Double::sum));
+                run.habits().forEach((kind, times) -> habits.merge(kind, (double) times / CALM, Double::sum));
             }
             undecided += run.isUndecided() ? 1 : 0;
             if (++passed % 16 == 0) {
                 progress.accept(passed);
-                tooSlow =
-                        program.cpu().compareTo(CPU_MAX.multipliedBy(1 + plan.total(rules) / 1_000))
-                                > 0;
+                tooSlow = program.cpu().compareTo(CPU_MAX.multipliedBy(1 + plan.total(rules) / 1_000)) > 0;
             }
         }
     }
@@ -163,7 +158,6 @@ public final class Search {
 
     /// Neighboring seeds begin with nearly the same numbers, so they're spread out.
     private Random random(int part, int number) {
-        return new Random(
-                ((plan.order() * 3 + part) * 1_000_003 + number) * 0x9E3779B97F4A7C15L >>> 16);
+        return new Random(((plan.order() * 3 + part) * 1_000_003 + number) * 0x9E3779B97F4A7C15L >>> 16);
     }
 }

@@ -25,36 +25,27 @@ public final class Shrinking {
     private static final int AT_ONCE = 16;
 
     /// What people have to read, most important first.
-    private record Cost(int things, int details, int messages, long time)
-            implements Comparable<Cost> {
-        private static final Comparator<Cost> ORDER =
-                Comparator.comparingInt(Cost::things)
-                        .thenComparingInt(Cost::details)
-                        .thenComparingInt(Cost::messages)
-                        .thenComparingLong(Cost::time);
+    private record Cost(int things, int details, int messages, long time) implements Comparable<Cost> {
+        private static final Comparator<Cost> ORDER = Comparator.comparingInt(Cost::things)
+                .thenComparingInt(Cost::details)
+                .thenComparingInt(Cost::messages)
+                .thenComparingLong(Cost::time);
 
         static Cost of(Run run) {
             Story story = run.story();
             List<Request> direct = Simpler.atActualTimes(run).requests();
-            long clients = story.requests().stream().map(Request::client).distinct().count();
-            long detours =
-                    IntStream.range(0, direct.size())
-                            .filter(i -> !story.requests().get(i).equals(direct.get(i)))
-                            .count();
-            long oddCrashes =
-                    story.faults().stream()
-                            .filter(it -> it.kind() == Fault.Kind.CRASH)
-                            .mapToLong(it ->
-                                    Math.min(1, it.kept())
-                                            + (it.amount() == Fault.AFTER_EVERYTHING ? 0 : 1))
-                            .sum();
-            long troubled =
-                    story.faults().stream()
-                            .mapToLong(it ->
-                                    (long) it.until()
-                                            - it.at()
-                                            + (it.kind() == Fault.Kind.CRASH ? 0 : it.amount()))
-                            .sum();
+            long clients =
+                    story.requests().stream().map(Request::client).distinct().count();
+            long detours = IntStream.range(0, direct.size())
+                    .filter(i -> !story.requests().get(i).equals(direct.get(i)))
+                    .count();
+            long oddCrashes = story.faults().stream()
+                    .filter(it -> it.kind() == Fault.Kind.CRASH)
+                    .mapToLong(it -> Math.min(1, it.kept()) + (it.amount() == Fault.AFTER_EVERYTHING ? 0 : 1))
+                    .sum();
+            long troubled = story.faults().stream()
+                    .mapToLong(it -> (long) it.until() - it.at() + (it.kind() == Fault.Kind.CRASH ? 0 : it.amount()))
+                    .sum();
             return new Cost(
                     story.size() + story.faults().size(),
                     (int) (clients + detours + oddCrashes),
@@ -84,8 +75,7 @@ public final class Shrinking {
     }
 
     /// @return a run that fails; its story is [Run#told]
-    public static Run of(Rules rules, Program program, Run failed)
-            throws IOException, InterruptedException, Rejected {
+    public static Run of(Rules rules, Program program, Run failed) throws IOException, InterruptedException, Rejected {
         var shrinking = new Shrinking(rules, program, failed);
         try {
             shrinking.shrink();
@@ -110,16 +100,14 @@ public final class Shrinking {
         var _ = improves(Stream.of(best.told(), untilItsEnd(best)));
         boolean improved = true;
         while (improved) {
-            improved =
-                    improves(rules.shorter(best).stream())
-                            || improves(Simpler.fewer(best.told()))
-                            || improves(Simpler.shorter(best))
-                            || improves(Simpler.milder(best.told()));
+            improved = improves(rules.shorter(best).stream())
+                    || improves(Simpler.fewer(best.told()))
+                    || improves(Simpler.shorter(best))
+                    || improves(Simpler.milder(best.told()));
         }
     }
 
-    private boolean improves(Stream<Story> simpler)
-            throws IOException, InterruptedException, Rejected, Program.Halted {
+    private boolean improves(Stream<Story> simpler) throws IOException, InterruptedException, Rejected, Program.Halted {
         Cost before = cost;
         Iterator<Story> stories = simpler.iterator();
         while (stories.hasNext() && cost.equals(before) && program.calls() < callsMax) {

@@ -15,9 +15,7 @@ import onsite.labs.world.Story;
 
 /// Stories that are simpler than a given one, the boldest first.
 final class Simpler {
-    private static final int[] EARLIER = {
-        3_000, 1_000, 700, 500, 300, 200, 100, 50
-    }; // milliseconds
+    private static final int[] EARLIER = {3_000, 1_000, 700, 500, 300, 200, 100, 50}; // milliseconds
     private static final int SEEDS = 8;
 
     /// In longer stories, it isn't worth trying each pair of things, or moving each one.
@@ -31,10 +29,8 @@ final class Simpler {
         int size = story.size();
         return IntStream.iterate((size + 1) / 2, part -> part > 0, part -> part / 2)
                 .boxed()
-                .flatMap(part ->
-                        IntStream.iterate(0, from -> from < size, from -> from + part)
-                                .mapToObj(from ->
-                                        without(story, it -> it >= from && it < from + part)));
+                .flatMap(part -> IntStream.iterate(0, from -> from < size, from -> from + part)
+                        .mapToObj(from -> without(story, it -> it >= from && it < from + part)));
     }
 
     /// With clients who ask the right server at once, without two things that need each other, or
@@ -48,18 +44,16 @@ final class Simpler {
         }
         for (int i = 0; i < story.requests().size(); i++) {
             stories.add(
-                    story.with(
-                            replaced(story.requests(), i, direct.requests().get(i)),
-                            story.faults()));
+                    story.with(replaced(story.requests(), i, direct.requests().get(i)), story.faults()));
         }
         for (int first : IntStream.range(0, story.size()).toArray()) {
             IntStream.range(first + 1, story.size())
-                    .forEach(second ->
-                            stories.add(without(story, it -> it == first || it == second)));
+                    .forEach(second -> stories.add(without(story, it -> it == first || it == second)));
         }
         for (int seed : IntStream.rangeClosed(1, SEEDS).toArray()) {
             IntStream.range(0, story.size())
-                    .forEach(gone -> stories.add(without(story, it -> it == gone).with(seed)));
+                    .forEach(
+                            gone -> stories.add(without(story, it -> it == gone).with(seed)));
         }
         return stories.stream();
     }
@@ -78,14 +72,12 @@ final class Simpler {
                     .forEach(from -> stories.add(earlier(story, from, by)));
         }
         for (int i : IntStream.range(0, faults.size()).toArray()) {
-            milder(faults.get(i))
-                    .forEach(it -> stories.add(story.with(requests, replaced(faults, i, it))));
+            milder(faults.get(i)).forEach(it -> stories.add(story.with(requests, replaced(faults, i, it))));
         }
         for (int i = 0; i < requests.size(); i++) {
             Request each = requests.get(i);
             stories.add(
-                    story.with(
-                            replaced(requests, i, each.by(requests.getFirst().client())), faults));
+                    story.with(replaced(requests, i, each.by(requests.getFirst().client())), faults));
             for (int by : EARLIER) {
                 stories.add(story.with(replaced(requests, i, each.at(each.at() - by)), faults));
             }
@@ -118,16 +110,11 @@ final class Simpler {
     }
 
     private static Stream<Fault> milder(Fault fault) {
-        Stream<Fault> weaker =
-                switch (fault.kind()) {
-                    case CRASH ->
-                            Stream.of(
-                                    fault.with(fault.amount(), 0),
-                                    fault.with(Fault.AFTER_EVERYTHING, fault.kept()));
-                    case LATE, TWICE, SLOW_DISK, CLOCK ->
-                            less(fault.amount()).mapToObj(it -> fault.with(it, 0));
-                    case LOST, CUT, PAUSE, SAME_LUCK, FULL_DISK, TORN, REORDERED -> Stream.of();
-                };
+        Stream<Fault> weaker = switch (fault.kind()) {
+            case CRASH -> Stream.of(fault.with(fault.amount(), 0), fault.with(Fault.AFTER_EVERYTHING, fault.kept()));
+            case LATE, TWICE, SLOW_DISK, CLOCK -> less(fault.amount()).mapToObj(it -> fault.with(it, 0));
+            case LOST, CUT, PAUSE, SAME_LUCK, FULL_DISK, TORN, REORDERED -> Stream.of();
+        };
         if (fault.until() == Fault.FOREVER) {
             return weaker;
         }
@@ -135,10 +122,9 @@ final class Simpler {
                 weaker,
                 less(fault.until() - fault.at())
                         .boxed()
-                        .flatMap(length ->
-                                Stream.of(
-                                        fault.during(fault.at(), fault.at() + length),
-                                        fault.during(fault.until() - length, fault.until()))));
+                        .flatMap(length -> Stream.of(
+                                fault.during(fault.at(), fault.at() + length),
+                                fault.during(fault.until() - length, fault.until()))));
     }
 
     private static IntStream less(int amount) {

@@ -21,10 +21,8 @@ final class Variations {
         }
         double speed = StrictMath.pow(2, random.nextGaussian() / 3);
         int shift = random.nextInt(100);
-        IntUnaryOperator when =
-                time -> Math.max(1, (int) (time * speed) + shift + random.nextInt(11) - 5);
-        Story among =
-                story.among(name -> names.contains(name) ? others.get(names.indexOf(name)) : name);
+        IntUnaryOperator when = time -> Math.max(1, (int) (time * speed) + shift + random.nextInt(11) - 5);
+        Story among = story.among(name -> names.contains(name) ? others.get(names.indexOf(name)) : name);
         return among.with(
                         among.requests().stream()
                                 .map(it -> it.at(when.applyAsInt(it.at())))
@@ -36,9 +34,6 @@ final class Variations {
     private static Fault moved(Fault fault, IntUnaryOperator when) {
         int at = fault.at() == 0 ? 0 : when.applyAsInt(fault.at());
         return fault.during(
-                at,
-                fault.until() == Fault.FOREVER
-                        ? Fault.FOREVER
-                        : Math.max(at + 1, when.applyAsInt(fault.until())));
+                at, fault.until() == Fault.FOREVER ? Fault.FOREVER : Math.max(at + 1, when.applyAsInt(fault.until())));
     }
 }

@@ -11,16 +11,13 @@ final class Agenda {
         NEXT_CALL
     }
 
-    private record Event(int at, long rank, long order, Runnable what)
-            implements Comparable<Event> {
+    private record Event(int at, long rank, long order, Runnable what) implements Comparable<Event> {
         @Override
         public int compareTo(Event other) {
             if (at != other.at) {
                 return Integer.compare(at, other.at);
             }
-            return rank != other.rank
-                    ? Long.compare(rank, other.rank)
-                    : Long.compare(order, other.order);
+            return rank != other.rank ? Long.compare(rank, other.rank) : Long.compare(order, other.order);
         }
     }
 

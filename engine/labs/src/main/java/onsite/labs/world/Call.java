@@ -10,8 +10,7 @@ import java.util.OptionalInt;
 /// @param arguments a JSON list
 /// @param room how many more bytes fit on its disk; empty unless that's
 ///   [full][Fault.Kind#FULL_DISK]
-public record Call(
-        String server, long clock, long luck, String method, String arguments, OptionalInt room) {
+public record Call(String server, long clock, long luck, String method, String arguments, OptionalInt room) {
     /// Its arguments are the server's name, the names of the others, and its files.
     public static final String START = "(start)";
 

@@ -19,14 +19,7 @@ import onsite.labs.world.Fault.Kind;
 public final class Chaos {
     public static final Set<Kind> NETWORK = Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE);
     public static final Set<Kind> NETWORK_AND_SERVERS =
-            Set.of(
-                    Kind.CUT,
-                    Kind.LOST,
-                    Kind.LATE,
-                    Kind.TWICE,
-                    Kind.CRASH,
-                    Kind.PAUSE,
-                    Kind.SLOW_DISK);
+            Set.of(Kind.CUT, Kind.LOST, Kind.LATE, Kind.TWICE, Kind.CRASH, Kind.PAUSE, Kind.SLOW_DISK);
 
     /// For so many milliseconds after a fault, another one is so many times as likely.
     private static final int TROUBLE = 60;
@@ -87,13 +80,9 @@ public final class Chaos {
     public Story prepared(Story story) {
         List<Request> later = story.requests();
         if (target == Target.LEADERS && rules.maySpreadRequests()) {
-            later =
-                    IntStream.range(0, later.size())
-                            .mapToObj(i ->
-                                    story.requests()
-                                            .get(i)
-                                            .at((i + 1) * ELECTION + random.nextInt(100)))
-                            .toList();
+            later = IntStream.range(0, later.size())
+                    .mapToObj(i -> story.requests().get(i).at((i + 1) * ELECTION + random.nextInt(100)))
+                    .toList();
             requests = later.stream().map(Request::at).toList();
         }
         var all = new ArrayList<>(story.faults());
@@ -116,13 +105,7 @@ public final class Chaos {
             }
         }
         if (kinds.contains(Kind.SLOW_DISK) && random.nextBoolean()) {
-            all.add(
-                    Fault.of(
-                            Kind.SLOW_DISK,
-                            1,
-                            at + ELECTION,
-                            some(10, 100),
-                            any(Story.names(story.servers()))));
+            all.add(Fault.of(Kind.SLOW_DISK, 1, at + ELECTION, some(10, 100), any(Story.names(story.servers()))));
         }
         return story.with(later, all);
     }
@@ -164,18 +147,14 @@ public final class Chaos {
         if (isExposed(moment) && random.nextInt(4) == 0) {
             left--;
             last = moment.at();
-            int done =
-                    random.nextBoolean() ? moment.server().done(last) + 1 : Fault.AFTER_EVERYTHING;
+            int done = random.nextBoolean() ? moment.server().done(last) + 1 : Fault.AFTER_EVERYTHING;
             return List.of(crash(last, moment.server().name, done).with(done, 0));
         }
         if (moment.at() == 0 || random.nextDouble() >= chance(moment)) {
             return List.of();
         }
         Kind kind = any(kinds);
-        boolean spared =
-                moment.server().service.isPresent()
-                        && kind != Kind.PAUSE
-                        && !NETWORK.contains(kind);
+        boolean spared = moment.server().service.isPresent() && kind != Kind.PAUSE && !NETWORK.contains(kind);
         if (spared || kind == Kind.SAME_LUCK || (kind.hitsLink() && !moment.mayLose())) {
             return List.of();
         }
@@ -199,35 +178,13 @@ public final class Chaos {
         String to = moment.action().target();
         return switch (kind) {
             case CRASH -> crashes(moment, servers);
-            case CUT ->
-                    List.of(
-                            new Fault(
-                                    kind,
-                                    at + 1,
-                                    until(at + 1, some(50, 800)),
-                                    part(server, servers),
-                                    0,
-                                    0));
+            case CUT -> List.of(new Fault(kind, at + 1, until(at + 1, some(50, 800)), part(server, servers), 0, 0));
             case PAUSE -> List.of(Fault.of(kind, at + 1, until(at + 1, some(10, 400)), 0, server));
             case LOST -> List.of(Fault.of(kind, at, until(at, often()), 0, server, to));
             case LATE -> List.of(Fault.of(kind, at, until(at, often()), some(5, 400), server, to));
             case TWICE -> List.of(Fault.of(kind, at, until(at, often()), some(1, 400), server, to));
-            case SLOW_DISK ->
-                    List.of(
-                            Fault.of(
-                                    kind,
-                                    at + 1,
-                                    until(at + 1, some(50, 800)),
-                                    some(10, 100),
-                                    server));
-            case CLOCK ->
-                    List.of(
-                            Fault.of(
-                                    kind,
-                                    at + 1,
-                                    until(at + 1, some(50, 2_000)),
-                                    some(1, 2_000),
-                                    server));
+            case SLOW_DISK -> List.of(Fault.of(kind, at + 1, until(at + 1, some(50, 800)), some(10, 100), server));
+            case CLOCK -> List.of(Fault.of(kind, at + 1, until(at + 1, some(50, 2_000)), some(1, 2_000), server));
             case SAME_LUCK, FULL_DISK, TORN, REORDERED -> List.of();
         };
     }
@@ -241,8 +198,7 @@ public final class Chaos {
         if (random.nextBoolean()) {
             servers.stream()
                     .filter(each -> !each.equals(moment.server().name))
-                    .forEach(each ->
-                            crashes.add(crash(moment.at() + 1, each, Fault.AFTER_EVERYTHING)));
+                    .forEach(each -> crashes.add(crash(moment.at() + 1, each, Fault.AFTER_EVERYTHING)));
         }
         return crashes;
     }
@@ -264,8 +220,7 @@ public final class Chaos {
         if (family.equals(favorite)) {
             return 0.5;
         }
-        double chance =
-                faults / ((habits.size() + 1) * Math.max(1, habits.getOrDefault(family, 1.0)));
+        double chance = faults / ((habits.size() + 1) * Math.max(1, habits.getOrDefault(family, 1.0)));
         return moment.at() < last + TROUBLE ? chance * MORE_LIKELY : chance;
     }
 

@@ -89,10 +89,7 @@ final class Clients {
             Request request = requests.remove();
             run.agenda.at(
                     Math.max(soon(), begun + request.at()),
-                    () ->
-                            run.rules
-                                    .completed(request, run.answers())
-                                    .ifPresentOrElse(this::ask, () -> next(client)));
+                    () -> run.rules.completed(request, run.answers()).ifPresentOrElse(this::ask, () -> next(client)));
         } else if (open.remove(client) != null && open.isEmpty() && !expectsMore) {
             finish();
         }
@@ -124,37 +121,29 @@ final class Clients {
             run.strikes.restart(request.server(), () -> next(request.client()));
             return;
         }
-        String address =
-                "c" + request.client() + "." + asked.merge(request.client(), 1, Integer::sum);
+        String address = "c" + request.client() + "." + asked.merge(request.client(), 1, Integer::sum);
         var client = new Waiting(request, run.now(), position++);
         waiting.put(address, client);
         send(address, client);
-        run.agenda.at(
-                run.now() + run.rules.patience(), () -> end(address, Answer.Outcome.UNKNOWN, null));
+        run.agenda.at(run.now() + run.rules.patience(), () -> end(address, Answer.Outcome.UNKNOWN, null));
     }
 
     private void send(String address, Waiting client) {
-        run.agenda.inAnyOrder(
-                soon(),
-                client.request.client(),
-                () -> {
-                    if (!waiting.containsKey(address)) {
-                        return;
-                    }
-                    client.asked = true;
-                    if (!run.isUp(client.server)) {
-                        refuse(address, client.server, "it's down");
-                        return;
-                    }
-                    List<@Nullable Object> arguments = new ArrayList<>();
-                    arguments.add(address);
-                    arguments.addAll(client.request.arguments());
-                    run.cluster.call(
-                            client.server,
-                            Cluster.Cause.request(address),
-                            client.request.method(),
-                            Values.json(arguments));
-                });
+        run.agenda.inAnyOrder(soon(), client.request.client(), () -> {
+            if (!waiting.containsKey(address)) {
+                return;
+            }
+            client.asked = true;
+            if (!run.isUp(client.server)) {
+                refuse(address, client.server, "it's down");
+                return;
+            }
+            List<@Nullable Object> arguments = new ArrayList<>();
+            arguments.add(address);
+            arguments.addAll(client.request.arguments());
+            run.cluster.call(
+                    client.server, Cluster.Cause.request(address), client.request.method(), Values.json(arguments));
+        });
     }
 
     /// Only the first response to a request counts.
@@ -176,13 +165,10 @@ final class Clients {
         run.recording.responded(address, run.now(), server, true, reason);
         List<String> servers = run.servers();
         if (run.rules.clientsTryOthers() && servers.contains(client.server)) {
-            run.agenda.at(
-                    run.now() + RETRY,
-                    () -> {
-                        client.server =
-                                servers.get((servers.indexOf(client.server) + 1) % servers.size());
-                        send(address, client);
-                    });
+            run.agenda.at(run.now() + RETRY, () -> {
+                client.server = servers.get((servers.indexOf(client.server) + 1) % servers.size());
+                send(address, client);
+            });
         } else {
             run.agenda.at(soon(), () -> end(address, Answer.Outcome.REFUSED, null));
         }
@@ -190,9 +176,7 @@ final class Clients {
 
     private boolean isWaiting(String address) {
         if (!waiting.containsKey(address) && !ADDRESS.matcher(address).matches()) {
-            throw new Misuse(
-                    Values.text(address)
-                            + " isn't a client. Use send for servers, and reply for clients");
+            throw new Misuse(Values.text(address) + " isn't a client. Use send for servers, and reply for clients");
         }
         return waiting.containsKey(address);
     }
@@ -209,25 +193,23 @@ final class Clients {
     /// Nobody who still waits gets a response, because a server ended the run.
     void giveUp() {
         open.clear();
-        List.copyOf(waiting.keySet())
-                .forEach(address -> end(address, Answer.Outcome.UNKNOWN, null));
+        List.copyOf(waiting.keySet()).forEach(address -> end(address, Answer.Outcome.UNKNOWN, null));
     }
 
     private void end(String address, Answer.Outcome outcome, @Nullable Object result) {
         Waiting client = waiting.remove(address);
         if (client != null) {
-            answers.add(
-                    new Answer(
-                            client.request,
-                            address,
-                            atEnd,
-                            client.server,
-                            client.since,
-                            run.now(),
-                            outcome,
-                            result,
-                            client.position,
-                            position++));
+            answers.add(new Answer(
+                    client.request,
+                    address,
+                    atEnd,
+                    client.server,
+                    client.since,
+                    run.now(),
+                    outcome,
+                    result,
+                    client.position,
+                    position++));
             next(client.request.client());
         }
     }

@@ -50,8 +50,7 @@ final class Cluster {
         this.names = Story.names(run.story().servers());
         names.forEach(name -> servers.put(name, new Server(name, Optional.empty())));
         new TreeMap<>(run.rules.services())
-                .forEach((name, service) ->
-                        servers.put(name, new Server(name, Optional.of(service))));
+                .forEach((name, service) -> servers.put(name, new Server(name, Optional.of(service))));
         servers.values().forEach(server -> agenda.at(0, () -> start(server)));
     }
 
@@ -80,7 +79,8 @@ final class Cluster {
 
     void start(Server server) {
         server.up = true;
-        List<String> others = names.stream().filter(it -> !it.equals(server.name)).toList();
+        List<String> others =
+                names.stream().filter(it -> !it.equals(server.name)).toList();
         String arguments = Values.json(List.of(server.name, others, server.disk.content()));
         call(server.name, Cause.ITSELF, Call.START, arguments);
     }
@@ -112,14 +112,13 @@ final class Cluster {
         disks.count(server, DiskUse.Kind.CALL, server.cause, 0);
         int now = now();
         String lucky = faults.isLuckShared(now) ? "" : server.name;
-        var next =
-                new Call(
-                        server.name,
-                        run.rules.epoch() + now - faults.amount(Fault.Kind.CLOCK, server.name, now),
-                        Luck.ofCall(lucky, now, server.called(now), run.story().seed()),
-                        method,
-                        arguments,
-                        disks.room(server));
+        var next = new Call(
+                server.name,
+                run.rules.epoch() + now - faults.amount(Fault.Kind.CLOCK, server.name, now),
+                Luck.ofCall(lucky, now, server.called(now), run.story().seed()),
+                method,
+                arguments,
+                disks.room(server));
         server.step = recording.called(now, next, cause);
         if (server.service.isPresent()) {
             serve(server, server.service.get(), next);
@@ -150,27 +149,22 @@ final class Cluster {
         } else if (!server.calls.isEmpty()) {
             int life = server.life;
             server.busy = true;
-            agenda.early(
-                    now(),
-                    Agenda.Early.NEXT_CALL,
-                    () -> {
-                        if (life == server.life) {
-                            server.calls.remove().run();
-                        }
-                    });
+            agenda.early(now(), Agenda.Early.NEXT_CALL, () -> {
+                if (life == server.life) {
+                    server.calls.remove().run();
+                }
+            });
         }
     }
 
     /// Unless the server crashes before.
     private void later(Server server, int time, Runnable what) {
         int life = server.life;
-        agenda.at(
-                time,
-                () -> {
-                    if (life == server.life) {
-                        what.run();
-                    }
-                });
+        agenda.at(time, () -> {
+            if (life == server.life) {
+                what.run();
+            }
+        });
     }
 
     private void perform(Server server, List<Action> actions) {
@@ -206,17 +200,12 @@ final class Cluster {
             }
             Action action = server.next(now());
             if (action.kind() == Action.Kind.SYNC) {
-                int takes =
-                        Run.SYNC_MILLISECONDS
-                                + faults.amount(Fault.Kind.SLOW_DISK, server.name, now());
-                later(
-                        server,
-                        now() + takes,
-                        () -> {
-                            disks.sync(server);
-                            recording.stored(server, now(), action);
-                            carryOn(server);
-                        });
+                int takes = Run.SYNC_MILLISECONDS + faults.amount(Fault.Kind.SLOW_DISK, server.name, now());
+                later(server, now() + takes, () -> {
+                    disks.sync(server);
+                    recording.stored(server, now(), action);
+                    carryOn(server);
+                });
                 return;
             }
             try {
@@ -236,10 +225,10 @@ final class Cluster {
                 run.network().send(server, action);
             }
             case AFTER ->
-                    later(
-                            server,
-                            now() + Math.clamp(Long.parseLong(target), 1, TIMER_MAX),
-                            () -> call(server.name, Cause.ITSELF, action.method(), action.value()));
+                later(
+                        server,
+                        now() + Math.clamp(Long.parseLong(target), 1, TIMER_MAX),
+                        () -> call(server.name, Cause.ITSELF, action.method(), action.value()));
             case REPLY -> {
                 run.clients.reply(target, server.name, action.value());
                 disks.count(server, DiskUse.Kind.REPLY, target, 0);
@@ -249,16 +238,12 @@ final class Cluster {
             case WRITE -> disks.write(server, action);
             case RENAME, DELETE -> disks.renameOrDelete(server, action);
             case FULL -> {} // only the story shows it
-            case LOG ->
-                    notes.add(new Note(now(), server.name, target, Values.list(action.value())));
+            case LOG -> notes.add(new Note(now(), server.name, target, Values.list(action.value())));
             case FAIL -> {
                 String where = target.equals("0") ? "" : " at line " + target;
-                run.fail(
-                        "%s stops%s: %s".formatted(server.name, where, action.text()),
-                        Integer.parseInt(target));
+                run.fail("%s stops%s: %s".formatted(server.name, where, action.text()), Integer.parseInt(target));
             }
-            case SYNC, READ, KNOWS, PRINT ->
-                    throw new IllegalStateException(action + " isn't done here");
+            case SYNC, READ, KNOWS, PRINT -> throw new IllegalStateException(action + " isn't done here");
         }
         recording.stored(server, now(), action);
     }

@@ -124,10 +124,9 @@ final class Disk {
         var continued = new HashSet<File>();
         for (int i = saved.length - 1; i >= 0; i--) {
             Write write = unsynced.get(i);
-            saved[i] =
-                    write.appends && continued.contains(write.file)
-                            ? write.text.length()
-                            : saved(write, saved.length - 1 - i, kept, torn);
+            saved[i] = write.appends && continued.contains(write.file)
+                    ? write.text.length()
+                    : saved(write, saved.length - 1 - i, kept, torn);
             if (write.appends && saved[i] > 0) {
                 continued.add(write.file);
             }

@@ -47,14 +47,7 @@ final class Disks {
 
     void count(Server server, DiskUse.Kind kind, String cause, int bytes) {
         if (counts) {
-            uses.add(
-                    new DiskUse(
-                            run.now(),
-                            kind,
-                            cause,
-                            bytes,
-                            server.disk.bytes(),
-                            server.disk.files()));
+            uses.add(new DiskUse(run.now(), kind, cause, bytes, server.disk.bytes(), server.disk.files()));
         }
     }
 
@@ -87,8 +80,7 @@ final class Disks {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > Byte.MAX_VALUE) {
                 throw new Misuse(
-                        "%s can only hold ASCII, so that each character is one byte"
-                                .formatted(action.target()));
+                        "%s can only hold ASCII, so that each character is one byte".formatted(action.target()));
             }
         }
         return text;

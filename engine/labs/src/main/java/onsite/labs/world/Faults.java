@@ -45,12 +45,7 @@ final class Faults {
         int quiet = 0;
         for (Fault fault : all) {
             boolean stops = fault.kind() == Fault.Kind.CRASH || fault.kind() == Fault.Kind.PAUSE;
-            quiet =
-                    Math.max(
-                            quiet,
-                            stops && fault.until() != Fault.FOREVER
-                                    ? fault.until()
-                                    : fault.at() + 1);
+            quiet = Math.max(quiet, stops && fault.until() != Fault.FOREVER ? fault.until() : fault.at() + 1);
         }
         return quiet;
     }

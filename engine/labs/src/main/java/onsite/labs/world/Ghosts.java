@@ -19,8 +19,9 @@ final class Ghosts {
     static List<Fault> of(Story story, List<String> names, Random random) {
         var pairs = new ArrayList<List<Request>>();
         for (String server : Story.names(story.servers())) {
-            List<Request> own =
-                    story.requests().stream().filter(it -> it.server().equals(server)).toList();
+            List<Request> own = story.requests().stream()
+                    .filter(it -> it.server().equals(server))
+                    .toList();
             for (Request later : own) {
                 int gap = later.at() - own.getFirst().at();
                 if (gap > ROUND && gap < DELAY_MAX) {
@@ -37,18 +38,11 @@ final class Ghosts {
         int second = pair.getLast().at();
         int crash = first + 2 + (random.nextBoolean() ? 0 : Run.SYNC_MILLISECONDS);
         int restart = random.nextBoolean() ? crash + 1 : second - 1;
-        int by =
-                second
-                        - first
-                        - 1
-                        - random.nextInt(2 * Network.MILLISECONDS + Run.SYNC_MILLISECONDS);
+        int by = second - first - 1 - random.nextInt(2 * Network.MILLISECONDS + Run.SYNC_MILLISECONDS);
         var faults = new ArrayList<>(List.of(Fault.crash(crash, restart, server)));
         names.stream()
                 .filter(other -> !other.equals(server))
-                .forEach(other ->
-                        faults.add(
-                                Fault.of(
-                                        Fault.Kind.LATE, first, first + ROUND, by, other, server)));
+                .forEach(other -> faults.add(Fault.of(Fault.Kind.LATE, first, first + ROUND, by, other, server)));
         return faults;
     }
 }

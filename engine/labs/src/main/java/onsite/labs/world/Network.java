@@ -101,23 +101,16 @@ public final class Network {
         if (bytesUnderWay > BYTES_UNDER_WAY_MAX) {
             throw new Misuse("more than 4 MiB of messages are on their way");
         }
-        run.agenda.inAnyOrder(
-                run.now() + takes,
-                (from.name + to).hashCode(),
-                () -> {
-                    bytesUnderWay -= arguments.length();
-                    if (run.isUp(to) && !isCut(from.name, to)) {
-                        run.recording.arrived(number, run.now());
-                        String rest = arguments.length() <= 2 ? "]" : "," + arguments.substring(1);
-                        run.cluster.call(
-                                to,
-                                Cluster.Cause.message(number),
-                                message.method(),
-                                "[\"" + from.name + "\"" + rest);
-                    } else {
-                        run.recording.dropped(number);
-                    }
-                });
+        run.agenda.inAnyOrder(run.now() + takes, (from.name + to).hashCode(), () -> {
+            bytesUnderWay -= arguments.length();
+            if (run.isUp(to) && !isCut(from.name, to)) {
+                run.recording.arrived(number, run.now());
+                String rest = arguments.length() <= 2 ? "]" : "," + arguments.substring(1);
+                run.cluster.call(to, Cluster.Cause.message(number), message.method(), "[\"" + from.name + "\"" + rest);
+            } else {
+                run.recording.dropped(number);
+            }
+        });
     }
 
     private boolean isCut(String from, String to) {

@@ -57,13 +57,11 @@ final class PowerCuts {
         int step = step(action);
         int unsynced = server.disk.unsyncedWrites();
         boolean recovers = server.cause.equals(Call.START);
-        int situation = List.of(before, step, Math.min(unsynced, MANY), recovers).hashCode();
+        int situation =
+                List.of(before, step, Math.min(unsynced, MANY), recovers).hashCode();
         int times = seen.merge(situation, 1, Integer::sum);
         before = step;
-        boolean decides =
-                unsynced > 0
-                        && (action.kind() == Action.Kind.REPLY
-                                || action.kind() == Action.Kind.SYNC);
+        boolean decides = unsynced > 0 && (action.kind() == Action.Kind.REPLY || action.kind() == Action.Kind.SYNC);
         double likelihood = chance * (decides ? MORE_LIKELY : 1) / Math.sqrt(times);
         int reserve = times <= RARE ? 0 : RESERVE;
         if (left <= reserve || now < from || now <= last || random.nextDouble() >= likelihood) {
@@ -86,8 +84,7 @@ final class PowerCuts {
     }
 
     private List<Fault> cut(int now, String server, int done, int unsynced) {
-        boolean reordered =
-                kinds.contains(Kind.REORDERED) && unsynced > 1 && random.nextInt(3) == 0;
+        boolean reordered = kinds.contains(Kind.REORDERED) && unsynced > 1 && random.nextInt(3) == 0;
         int kept = random.nextInt(3) == 0 ? 0 : random.nextInt(unsynced + 1);
         var faults = new ArrayList<Fault>();
         if (reordered) {
@@ -98,9 +95,7 @@ final class PowerCuts {
             int thousandths = random.nextInt(4) == 0 ? 1_000 : random.nextInt(1_000);
             faults.add(Fault.of(Kind.TORN, now, now + 1, thousandths, server));
         }
-        faults.add(
-                Fault.crash(now, now + DOWN_MILLISECONDS, server)
-                        .with(done, reordered ? Math.max(1, kept) : kept));
+        faults.add(Fault.crash(now, now + DOWN_MILLISECONDS, server).with(done, reordered ? Math.max(1, kept) : kept));
         return faults;
     }
 }

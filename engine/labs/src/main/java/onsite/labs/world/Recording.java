@@ -16,12 +16,7 @@ final class Recording {
     /// For the values of all fields, so that a replay still fits into an export.
     private static final int KNOWN_CHARACTERS_MAX = 1 << 20;
 
-    private record Open(
-            int at,
-            Call call,
-            Cluster.Cause cause,
-            Map<String, String> changed,
-            StringBuilder printed) {}
+    private record Open(int at, Call call, Cluster.Cause cause, Map<String, String> changed, StringBuilder printed) {}
 
     private final boolean on;
     private final List<Open> steps = new ArrayList<>();
@@ -79,9 +74,7 @@ final class Recording {
         if (on) {
             service.knows()
                     .forEach((field, value) ->
-                            showed(
-                                    server,
-                                    new Action(Action.Kind.KNOWS, field, "", Values.json(value))));
+                            showed(server, new Action(Action.Kind.KNOWS, field, "", Values.json(value))));
         }
     }
 
@@ -90,16 +83,15 @@ final class Recording {
         if (!takes(messages, now)) {
             return -1;
         }
-        messages.add(
-                new Replay.Message(
-                        from.step,
-                        now,
-                        Replay.UNDER_WAY,
-                        from.name,
-                        message.target(),
-                        message.method(),
-                        shortened(message.value()),
-                        again));
+        messages.add(new Replay.Message(
+                from.step,
+                now,
+                Replay.UNDER_WAY,
+                from.name,
+                message.target(),
+                message.method(),
+                shortened(message.value()),
+                again));
         return messages.size() - 1;
     }
 
@@ -123,18 +115,17 @@ final class Recording {
         if (!on) {
             return;
         }
-        Optional<Replay.Event.Kind> kind =
-                switch (action.kind()) {
-                    case APPEND -> Optional.of(Replay.Event.Kind.APPEND);
-                    case WRITE -> Optional.of(Replay.Event.Kind.WRITE);
-                    case FULL -> Optional.of(Replay.Event.Kind.FULL);
-                    case READ -> Optional.of(Replay.Event.Kind.READ);
-                    case SYNC -> Optional.of(Replay.Event.Kind.SYNC);
-                    case RENAME -> Optional.of(Replay.Event.Kind.RENAME);
-                    case DELETE -> Optional.of(Replay.Event.Kind.DELETE);
-                    case LOG -> Optional.of(Replay.Event.Kind.LOG);
-                    default -> Optional.empty();
-                };
+        Optional<Replay.Event.Kind> kind = switch (action.kind()) {
+            case APPEND -> Optional.of(Replay.Event.Kind.APPEND);
+            case WRITE -> Optional.of(Replay.Event.Kind.WRITE);
+            case FULL -> Optional.of(Replay.Event.Kind.FULL);
+            case READ -> Optional.of(Replay.Event.Kind.READ);
+            case SYNC -> Optional.of(Replay.Event.Kind.SYNC);
+            case RENAME -> Optional.of(Replay.Event.Kind.RENAME);
+            case DELETE -> Optional.of(Replay.Event.Kind.DELETE);
+            case LOG -> Optional.of(Replay.Event.Kind.LOG);
+            default -> Optional.empty();
+        };
         String offset = action.kind() == Action.Kind.WRITE ? action.method() + " " : "";
         kind.ifPresent(it -> add(now, server.name, it, action.target(), offset + action.value()));
     }
@@ -146,35 +137,20 @@ final class Recording {
 
     void crashed(Server server, int now, int until) {
         if (on) {
-            add(
-                    now,
-                    server.name,
-                    Replay.Event.Kind.CRASH,
-                    "" + until,
-                    Values.json(server.disk.content()));
+            add(now, server.name, Replay.Event.Kind.CRASH, "" + until, Values.json(server.disk.content()));
         }
     }
 
     private void add(int now, String server, Replay.Event.Kind kind, String target, String text) {
         if (takes(events, now)) {
-            events.add(
-                    new Replay.Event(
-                            kind,
-                            now,
-                            server,
-                            target,
-                            shortened(text),
-                            steps.size(),
-                            messages.size()));
+            events.add(new Replay.Event(kind, now, server, target, shortened(text), steps.size(), messages.size()));
         }
     }
 
     /// The end of a growing value is what changes.
     private static String shortened(String json) {
         int half = TEXT_MAX / 2;
-        return json.length() <= TEXT_MAX
-                ? json
-                : json.substring(0, half) + "…" + json.substring(json.length() - half);
+        return json.length() <= TEXT_MAX ? json : json.substring(0, half) + "…" + json.substring(json.length() - half);
     }
 
     int fullAt() {
@@ -183,16 +159,15 @@ final class Recording {
 
     List<Replay.Step> steps() {
         return steps.stream()
-                .map(it ->
-                        new Replay.Step(
-                                it.at,
-                                it.call.server(),
-                                it.call.method(),
-                                shortened(it.call.arguments()),
-                                it.cause.request(),
-                                it.cause.message(),
-                                it.changed,
-                                Values.cut(it.printed.toString(), TEXT_MAX)))
+                .map(it -> new Replay.Step(
+                        it.at,
+                        it.call.server(),
+                        it.call.method(),
+                        shortened(it.call.arguments()),
+                        it.cause.request(),
+                        it.cause.message(),
+                        it.changed,
+                        Values.cut(it.printed.toString(), TEXT_MAX)))
                 .toList();
     }
 

@@ -77,14 +77,7 @@ public record Replay(
     /// @param arrived a time, [#LOST] or [#UNDER_WAY]
     /// @param again whether it's the second copy of the message before it
     public record Message(
-            int step,
-            int sent,
-            int arrived,
-            String from,
-            String to,
-            String method,
-            String arguments,
-            boolean again) {
+            int step, int sent, int arrived, String from, String to, String method, String arguments, boolean again) {
         Message arriving(int time) {
             return new Message(step, sent, time, from, to, method, arguments, again);
         }
@@ -96,13 +89,7 @@ public record Replay(
     /// @param stepsBefore how many steps had begun, and `messagesBefore` how many messages had been
     ///   sent; this orders things within a millisecond
     public record Event(
-            Kind kind,
-            int at,
-            String server,
-            String target,
-            String text,
-            int stepsBefore,
-            int messagesBefore) {
+            Kind kind, int at, String server, String target, String text, int stepsBefore, int messagesBefore) {
         public enum Kind {
             /// A client's address, and the value.
             REPLY,
@@ -146,15 +133,12 @@ public record Replay(
         Optional<Mistake> mistake = run.mistake();
         int end = mistake.map(Mistake::at).orElse(run.now());
         List<Answer> wrong = mistake.map(Mistake::answers).orElse(List.of());
-        Stream<Fault> faults =
-                run.faults().stream()
-                        .filter(it -> it.at() <= end)
-                        .map(it ->
-                                it.until() == Fault.FOREVER
-                                        ? it
-                                        : it.during(
-                                                it.at(), Math.min(it.until(), run.calmSince())));
-        List<Fault> restarts = run.strikes.restarts.stream().filter(it -> it.at() <= end).toList();
+        Stream<Fault> faults = run.faults().stream()
+                .filter(it -> it.at() <= end)
+                .map(it ->
+                        it.until() == Fault.FOREVER ? it : it.during(it.at(), Math.min(it.until(), run.calmSince())));
+        List<Fault> restarts =
+                run.strikes.restarts.stream().filter(it -> it.at() <= end).toList();
         boolean staysCalm = restarts.stream().allMatch(it -> it.at() < run.calmSince());
         return new Replay(
                 mistake.map(Mistake::sentence).orElse(""),
@@ -169,7 +153,9 @@ public record Replay(
                         .toList(),
                 Stream.concat(faults, restarts.stream()).toList(),
                 run.recording.steps().stream().takeWhile(it -> it.at() <= end).toList(),
-                run.recording.messages().stream().takeWhile(it -> it.sent() <= end).toList(),
+                run.recording.messages().stream()
+                        .takeWhile(it -> it.sent() <= end)
+                        .toList(),
                 run.recording.events().stream().takeWhile(it -> it.at() <= end).toList());
     }
 

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// @param client from 1
 /// @param server or a [Service]
 /// @param arguments without the client, which the handler gets first
-public record Request(
-        int at, int client, String server, String method, List<@Nullable Object> arguments) {
+public record Request(int at, int client, String server, String method, List<@Nullable Object> arguments) {
     /// Instead of a method: the server crashes between two calls, and the client's next request
     /// arrives the moment it's back. Unlike a [Fault], this keeps its place among the requests,
     /// however long they take.
@@ -19,8 +18,7 @@ public record Request(
         arguments = Values.normal(arguments);
     }
 
-    public static Request of(
-            int at, int client, String server, String method, Object... arguments) {
+    public static Request of(int at, int client, String server, String method, Object... arguments) {
         return new Request(at, client, server, method, List.of(arguments));
     }
 

@@ -60,14 +60,8 @@ public final class Run {
     }
 
     /// The director writes the story while it runs. [#told] has all of it.
-    public static Run directed(
-            Rules rules, int servers, long seed, Chaos chaos, Consumer<Script> director) {
-        var run =
-                new Run(
-                        rules,
-                        new Story(servers, seed, List.of(), List.of(), List.of()),
-                        Optional.of(chaos),
-                        false);
+    public static Run directed(Rules rules, int servers, long seed, Chaos chaos, Consumer<Script> director) {
+        var run = new Run(rules, new Story(servers, seed, List.of(), List.of(), List.of()), Optional.of(chaos), false);
         run.clients.expectMore(true);
         director.accept(new Script(run));
         return run;
@@ -199,11 +193,10 @@ public final class Run {
         calls++;
         Call call = cluster.waiting().orElseThrow();
         if (rules.inspects(call)) {
-            String fields =
-                    actions.stream()
-                            .filter(it -> it.kind() == Action.Kind.KNOWS)
-                            .map(Action::value)
-                            .collect(Collectors.joining("\n"));
+            String fields = actions.stream()
+                    .filter(it -> it.kind() == Action.Kind.KNOWS)
+                    .map(Action::value)
+                    .collect(Collectors.joining("\n"));
             memories.add(new Memory(now(), call.server(), fields, diskBytes(call.server())));
         }
         cluster.did(actions);
@@ -241,16 +234,13 @@ public final class Run {
 
     /// Ends all faults as soon as every server runs again.
     void calmDown(Runnable then) {
-        agenda.early(
-                Math.max(now() + 1, faults.quiet()),
-                Agenda.Early.CALM,
-                () -> {
-                    if (faults.quiet() > now()) {
-                        calmDown(then);
-                    } else {
-                        faults.calmDown(now());
-                        then.run();
-                    }
-                });
+        agenda.early(Math.max(now() + 1, faults.quiet()), Agenda.Early.CALM, () -> {
+            if (faults.quiet() > now()) {
+                calmDown(then);
+            } else {
+                faults.calmDown(now());
+                then.run();
+            }
+        });
     }
 }

@@ -21,14 +21,11 @@ public final class Script {
     }
 
     public void after(int milliseconds, Runnable then) {
-        run.agenda.late(
-                run.now() + milliseconds,
-                "",
-                () -> {
-                    if (!finished) {
-                        then.run();
-                    }
-                });
+        run.agenda.late(run.now() + milliseconds, "", () -> {
+            if (!finished) {
+                then.run();
+            }
+        });
     }
 
     /// Looks every millisecond, and goes on after `limit` milliseconds anyway.
@@ -53,13 +50,7 @@ public final class Script {
     /// The first client that isn't waiting asks in 2 ms, so that it's after every response that's
     /// on its way.
     public Request ask(String server, String method, List<?> arguments) {
-        var request =
-                Request.of(
-                        run.now() + 2,
-                        run.clients.firstIdle(),
-                        server,
-                        method,
-                        arguments.toArray());
+        var request = Request.of(run.now() + 2, run.clients.firstIdle(), server, method, arguments.toArray());
         Story story = run.story();
         var requests = new ArrayList<>(story.requests());
         requests.add(request);
@@ -75,8 +66,7 @@ public final class Script {
     /// Call it right after [#ask], because a story goes on only while it has requests.
     public void finish(List<Request> last) {
         Story story = run.story();
-        run.rewrite(
-                new Story(story.servers(), story.seed(), story.requests(), story.faults(), last));
+        run.rewrite(new Story(story.servers(), story.seed(), story.requests(), story.faults(), last));
         run.clients.expectMore(false);
         finished = true;
     }

@@ -76,9 +76,7 @@ public interface Service {
         private <T> T argument(int index, Class<T> type, String what) {
             Object value = value(index);
             if (value == null || !type.isInstance(value)) {
-                throw new Misuse(
-                        "%s needs %s for %s, not %s"
-                                .formatted(me(), what, call.method(), Values.text(value)));
+                throw new Misuse("%s needs %s for %s, not %s".formatted(me(), what, call.method(), Values.text(value)));
             }
             return type.cast(value);
         }

@@ -14,8 +14,7 @@ import java.util.stream.IntStream;
 /// @param seed for the random numbers of the servers
 /// @param last what clients ask once all faults are over and the servers had time to recover; their
 ///   times count from then
-public record Story(
-        int servers, long seed, List<Request> requests, List<Fault> faults, List<Request> last) {
+public record Story(int servers, long seed, List<Request> requests, List<Fault> faults, List<Request> last) {
     private static final int SERVERS_MAX = 64;
 
     public Story {
@@ -23,8 +22,7 @@ public record Story(
         faults = List.copyOf(faults);
         last = List.copyOf(last);
         if (servers < 1 || servers > SERVERS_MAX) {
-            throw new IllegalArgumentException(
-                    "a story has 1 to %d servers, not %d".formatted(SERVERS_MAX, servers));
+            throw new IllegalArgumentException("a story has 1 to %d servers, not %d".formatted(SERVERS_MAX, servers));
         }
     }
 
@@ -40,9 +38,7 @@ public record Story(
     }
 
     private static String lines(List<?> values) {
-        return values.stream()
-                .map(each -> "\n  " + Values.json(each))
-                .collect(Collectors.joining(",", "[", "]"));
+        return values.stream().map(each -> "\n  " + Values.json(each)).collect(Collectors.joining(",", "[", "]"));
     }
 
     /// `n1`, `n2` and so on.

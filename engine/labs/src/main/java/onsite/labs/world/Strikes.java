@@ -23,8 +23,7 @@ final class Strikes {
     Strikes(Run run, Optional<Chaos> chaos) {
         this.run = run;
         this.chaos = chaos;
-        this.powerCuts =
-                chaos.filter(_ -> run.rules.isAboutDisks()).map(it -> it.powerCuts(run.story()));
+        this.powerCuts = chaos.filter(_ -> run.rules.isAboutDisks()).map(it -> it.powerCuts(run.story()));
     }
 
     /// Something may go wrong because the server is about to do this.
@@ -35,10 +34,9 @@ final class Strikes {
         } else if (now < run.calmSince() && powerCuts.isPresent()) {
             powerCuts.get().strike(now, server, action).forEach(this::add);
         } else if (now < run.calmSince() && chaos.get().hasMore()) {
-            boolean mayLose =
-                    action.kind() == Action.Kind.SEND
-                            && run.cluster.has(action.target())
-                            && run.network().mayLose(server.name, action.target());
+            boolean mayLose = action.kind() == Action.Kind.SEND
+                    && run.cluster.has(action.target())
+                    && run.network().mayLose(server.name, action.target());
             chaos.get()
                     .strike(new Chaos.Moment(now, server, action, mayLose), run.servers())
                     .forEach(this::add);
@@ -49,10 +47,7 @@ final class Strikes {
         run.faults.add(fault);
         if (fault.kind() == Fault.Kind.CRASH) {
             // If the server does less than expected at this time, it crashes all the same.
-            run.agenda.late(
-                    fault.at(),
-                    fault.server(),
-                    () -> crash(run.cluster.server(fault.server()), fault));
+            run.agenda.late(fault.at(), fault.server(), () -> crash(run.cluster.server(fault.server()), fault));
         } else if (fault.kind() == Fault.Kind.PAUSE) {
             run.agenda.early(fault.at(), Agenda.Early.PAUSE, () -> pause(fault));
         }
@@ -91,13 +86,11 @@ final class Strikes {
             return;
         }
         server.afterCrash.add(then);
-        run.cluster.whenFree(
-                server,
-                () -> {
-                    int now = run.now();
-                    restarts.add(Fault.crash(now, now + PowerCuts.DOWN_MILLISECONDS, name));
-                    crash(server, restarts.getLast());
-                });
+        run.cluster.whenFree(server, () -> {
+            int now = run.now();
+            restarts.add(Fault.crash(now, now + PowerCuts.DOWN_MILLISECONDS, name));
+            crash(server, restarts.getLast());
+        });
     }
 
     private void crash(Server server, Fault fault) {

@@ -13,11 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// Whole numbers are always `Long`s.
 public final class Values {
     private static final int SHOWN = 60;
-    private static final JsonMapper JSON =
-            JsonMapper.builder()
-                    .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
 
     private Values() {}
 
@@ -34,9 +33,7 @@ public final class Values {
         try {
             return json.equals("null") ? null : JSON.readValue(json, Object.class);
         } catch (JsonProcessingException e) {
-            throw new Misuse(
-                    cut(json, SHOWN)
-                            + " isn't a value that Onsite can read. Numbers have at most 64 bits");
+            throw new Misuse(cut(json, SHOWN) + " isn't a value that Onsite can read. Numbers have at most 64 bits");
         }
     }
 
@@ -58,9 +55,7 @@ public final class Values {
             return value;
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
-                    e.getCause() instanceof IllegalArgumentException own
-                            ? own.getMessage()
-                            : e.getOriginalMessage(),
+                    e.getCause() instanceof IllegalArgumentException own ? own.getMessage() : e.getOriginalMessage(),
                     e);
         }
     }

@@ -28,11 +28,7 @@ class KafkaWorkloadTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     0  | [[10,1],[20,2]]        | VALID
                     11 | [[20,2],[25,4],[30,3]] | VALID
                     0  | null                   | UNKNOWN: No poll returned a message
@@ -53,26 +49,23 @@ class KafkaWorkloadTest {
 
     @Test
     void aMessageThatLandsBehindAPollIsLost() {
-        assertThat(
-                        log().then(2, poll(0), "{'msgs':{'k':[[10,1],[20,2]]}}")
-                                .then(3, send(6), "{'offset':15}")
-                                .result())
+        assertThat(log().then(2, poll(0), "{'msgs':{'k':[[10,1],[20,2]]}}")
+                        .then(3, send(6), "{'offset':15}")
+                        .result())
                 .contains("skipped message 6 at offset 15");
     }
 
     @Test
     void aClientsOffsetsIncrease() {
-        assertThat(log().then(1, send(6), "{'offset':5}").result())
-                .startsWith("INVALID: n0 gave a message offset 5");
+        assertThat(log().then(1, send(6), "{'offset':5}").result()).startsWith("INVALID: n0 gave a message offset 5");
     }
 
     @ParameterizedTest
     @CsvSource({"0,VALID", "10,VALID", "20,VALID", "21,INVALID"})
     void aCommittedOffsetNeverPassesAnUnprocessedMessage(int listed, String result) {
-        Script script =
-                log().then(2, poll(0), "{'msgs':{'k':[[10,1]]}}")
-                        .then(2, "{'type':'commit_offsets','offsets':{'k':10}}", "")
-                        .then(3, LIST, "{'offsets':{'k':" + listed + "}}");
+        Script script = log().then(2, poll(0), "{'msgs':{'k':[[10,1]]}}")
+                .then(2, "{'type':'commit_offsets','offsets':{'k':10}}", "")
+                .then(3, LIST, "{'offsets':{'k':" + listed + "}}");
 
         assertThat(script.result()).startsWith(result);
     }

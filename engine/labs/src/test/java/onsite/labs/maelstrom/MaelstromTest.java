@@ -43,14 +43,9 @@ class MaelstromTest {
                 false);
     }
 
-    private static RunReport run(RunSettings settings, String bin, String... arguments)
-            throws Exception {
+    private static RunReport run(RunSettings settings, String bin, String... arguments) throws Exception {
         return Maelstrom.run(
-                Fixture.workshop(),
-                NodeCommand.of(bin, List.of(arguments), NODES),
-                settings,
-                new Random(1),
-                _ -> {});
+                Fixture.workshop(), NodeCommand.of(bin, List.of(arguments), NODES), settings, new Random(1), _ -> {});
     }
 
     private static RunReport echo(String bin, String... arguments) throws Exception {
@@ -74,8 +69,7 @@ class MaelstromTest {
         "LIN_KV, key",
         "TXN_RW_REGISTER, transaction"
     })
-    void theRightNodeIsValidAndTheBrokenOneIsNot(WorkloadKind workload, String words)
-            throws Exception {
+    void theRightNodeIsValidAndTheBrokenOneIsNot(WorkloadKind workload, String words) throws Exception {
         RunSettings settings = settings(workload, 2, LONG, Optional.empty());
 
         RunReport right = run(settings, "./right.py", workload.name());
@@ -88,17 +82,11 @@ class MaelstromTest {
 
     @Test
     void partitionsLoseWhatIsSentOnlyOnce() throws Exception {
-        RunReport calm =
-                run(
-                        settings(WorkloadKind.BROADCAST, 2, LONG, Optional.empty()),
-                        "./broken.py",
-                        "sends-once");
-        RunReport split =
-                run(
-                        settings(
-                                WorkloadKind.BROADCAST, 2, LONG, Optional.of(Duration.ofMillis(3))),
-                        "./broken.py",
-                        "sends-once");
+        RunReport calm = run(settings(WorkloadKind.BROADCAST, 2, LONG, Optional.empty()), "./broken.py", "sends-once");
+        RunReport split = run(
+                settings(WorkloadKind.BROADCAST, 2, LONG, Optional.of(Duration.ofMillis(3))),
+                "./broken.py",
+                "sends-once");
 
         assertThat(result(calm)).startsWith("VALID");
         assertThat(calm.messagesPerRequest()).isBetween(0.3, 0.7);
@@ -107,10 +95,7 @@ class MaelstromTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     crashes-after-long-log | INVALID: n0 exited with status 1 in the middle of the run | ValueError: the last words
                     crashes-at-init        | UNKNOWN: n0 exited with status 1 before it answered init  | ModuleNotFoundError
                     prints                 | INVALID: n0 printed a line that isn't a JSON object       | the last words
@@ -118,8 +103,7 @@ class MaelstromTest {
                     floods                 | UNKNOWN: n0 flooded the network                           | ''
                     refuses                | UNKNOWN: No echo succeeded                                | ''
                     """)
-    void aNodeThatMisbehavesGetsASentence(String node, String sentence, String log)
-            throws Exception {
+    void aNodeThatMisbehavesGetsASentence(String node, String sentence, String log) throws Exception {
         RunReport report = echo("python3 broken.py", node);
 
         assertThat(result(report)).startsWith(sentence);
@@ -128,30 +112,21 @@ class MaelstromTest {
 
     @Test
     void aNodeThatHangsAtInitGetsASentence() throws Exception {
-        assertThat(
-                        result(
-                                run(
-                                        settings(
-                                                WorkloadKind.ECHO,
-                                                1,
-                                                Duration.ofMillis(200),
-                                                Optional.empty()),
-                                        "./broken.py",
-                                        "hangs")))
+        assertThat(result(run(
+                        settings(WorkloadKind.ECHO, 1, Duration.ofMillis(200), Optional.empty()),
+                        "./broken.py",
+                        "hangs")))
                 .startsWith("UNKNOWN: n0 didn't answer init");
     }
 
     @Test
-    void aStartScriptFindsItsInterpreterAndTheFilesNextToItsFolder(@TempDir Path project)
-            throws Exception {
+    void aStartScriptFindsItsInterpreterAndTheFilesNextToItsFolder(@TempDir Path project) throws Exception {
         Files.setPosixFilePermissions(
                 Files.copy(NODES.resolve("right.py"), project.resolve("right.py")),
                 PosixFilePermissions.fromString("rw-r--r--"));
         Path bin = Files.createDirectory(project.resolve("bin"));
-        Path script =
-                Files.writeString(
-                        bin.resolve("node"),
-                        "#!/bin/sh\nexec python3 \"$(dirname \"$0\")/../right.py\" \"$@\"\n");
+        Path script = Files.writeString(
+                bin.resolve("node"), "#!/bin/sh\nexec python3 \"$(dirname \"$0\")/../right.py\" \"$@\"\n");
         for (Path each : List.of(bin, script)) {
             Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
         }

@@ -19,13 +19,10 @@ class MessageRouterTest {
     private final List<JsonNode> delivered = new ArrayList<>();
 
     private MessageRouter router(Duration latency) {
-        var links =
-                new RunSettings.Links(latency, RunSettings.Distribution.CONSTANT, Optional.empty());
+        var links = new RunSettings.Links(latency, RunSettings.Distribution.CONSTANT, Optional.empty());
         var router = new MessageRouter(loop, links, List.of("n0", "n1"), new Random(1));
         List.of("n0", "n1")
-                .forEach(node ->
-                        router.connect(
-                                node, delivery -> delivered.add(Bodies.parse(delivery.line()))));
+                .forEach(node -> router.connect(node, delivery -> delivered.add(Bodies.parse(delivery.line()))));
         return router;
     }
 
@@ -79,10 +76,7 @@ class MessageRouterTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     {"src":"n0","dest":"n1","body":{}} {} | isn't a JSON object
                     {"src":"n0","body":{}}                | without a string in "dest"
                     {"src":"n0","dest":"n1","body":3}     | without an object in "body"
@@ -99,9 +93,8 @@ class MessageRouterTest {
         MessageRouter router = router(Duration.ofHours(1));
         String large = message("n0", "n1", "{'x':'" + "x".repeat(1 << 20) + "'}");
 
-        assertThatThrownBy(() ->
-                        IntStream.range(0, 65)
-                                .forEach(_ -> assertThat(router.fromNode("n0", large)).isEmpty()))
+        assertThatThrownBy(() -> IntStream.range(0, 65)
+                        .forEach(_ -> assertThat(router.fromNode("n0", large)).isEmpty()))
                 .hasMessageContaining("64 MB of messages piled up, most of them for n1");
     }
 
@@ -114,11 +107,8 @@ class MessageRouterTest {
         clients.ask(1, "n0", Bodies.of("read"), Duration.ofHours(1), ended::add);
 
         for (int id = 1; id <= 3; id++) {
-            clients.receive(
-                    new Envelope(
-                            "n1",
-                            "c1",
-                            Bodies.of("read_ok").put("value", id).put("in_reply_to", id)));
+            clients.receive(new Envelope(
+                    "n1", "c1", Bodies.of("read_ok").put("value", id).put("in_reply_to", id)));
         }
 
         assertThat(ended).map(it -> it.response().path("value").asInt()).containsExactly(0, 2);

@@ -19,14 +19,9 @@ class ServicesTest {
     }
 
     private void write(String node, String service, String key, int value) {
-        assertThat(
-                        ask(
-                                        node,
-                                        service,
-                                        "{'type':'write','key':'%s','value':%d}"
-                                                .formatted(key, value))
-                                .path("type")
-                                .asText())
+        assertThat(ask(node, service, "{'type':'write','key':'%s','value':%d}".formatted(key, value))
+                        .path("type")
+                        .asText())
                 .isEqualTo("write_ok");
     }
 
@@ -39,17 +34,18 @@ class ServicesTest {
         String cas = "{'type':'cas','key':'x','from':{'b':2,'a':1},'to':3}";
         assertThat(ask("n0", "lin-kv", READ).path("code").asInt()).isEqualTo(20);
         assertThat(ask("n0", "lin-kv", cas).path("code").asInt()).isEqualTo(20);
-        assertThat(
-                        ask(
-                                        "n0",
-                                        "lin-kv",
-                                        "{'type':'cas','key':'x','from':0,'to':{'a':1,'b':2},'create_if_not_exists':true}")
-                                .has("code"))
+        assertThat(ask(
+                                "n0",
+                                "lin-kv",
+                                "{'type':'cas','key':'x','from':0,'to':{'a':1,'b':2},'create_if_not_exists':true}")
+                        .has("code"))
                 .isFalse();
         assertThat(ask("n1", "lin-kv", cas).has("code")).isFalse();
         assertThat(ask("n1", "lin-kv", cas).path("code").asInt()).isEqualTo(22);
         assertThat(read("n2", "lin-kv", "x")).isEqualTo(3);
-        assertThat(ask("n0", "lin-kv", "{'type':'write','key':'x'}").path("code").asInt())
+        assertThat(ask("n0", "lin-kv", "{'type':'write','key':'x'}")
+                        .path("code")
+                        .asInt())
                 .isEqualTo(12);
         assertThat(ask("n0", "lin-kv", "{'type':'ts'}").path("code").asInt()).isEqualTo(10);
     }
@@ -84,13 +80,8 @@ class ServicesTest {
     void aChangeInSeqKvNeverSucceedsOnAStaleValue() {
         for (int i = 1; i <= 50; i++) {
             write("n0", "seq-kv", "x", i);
-            assertThat(
-                            ask(
-                                            "n1",
-                                            "seq-kv",
-                                            "{'type':'cas','key':'x','from':%d,'to':-1}"
-                                                    .formatted(i - 1))
-                                    .has("code"))
+            assertThat(ask("n1", "seq-kv", "{'type':'cas','key':'x','from':%d,'to':-1}".formatted(i - 1))
+                            .has("code"))
                     .isTrue();
         }
     }

@@ -20,26 +20,17 @@ class TxnWorkloadTest {
         for (String group : text.split(";")) {
             boolean first = true;
             for (String transaction : group.split("&")) {
-                String steps =
-                        Pattern.compile("([rw])(\\d)=(\\S+)")
-                                .matcher(transaction)
-                                .results()
-                                .map(it ->
-                                        "['%s',%s,%s]"
-                                                .formatted(
-                                                        it.group(1),
-                                                        it.group(2),
-                                                        it.group(3).replace("-", "null")))
-                                .collect(Collectors.joining(",", "{'type':'txn','txn':[", "]}"));
+                String steps = Pattern.compile("([rw])(\\d)=(\\S+)")
+                        .matcher(transaction)
+                        .results()
+                        .map(it -> "['%s',%s,%s]"
+                                .formatted(it.group(1), it.group(2), it.group(3).replace("-", "null")))
+                        .collect(Collectors.joining(",", "{'type':'txn','txn':[", "]}"));
                 String request = steps.replaceAll("('r',\\d),\\w+", "$1,null");
-                String response =
-                        transaction.contains("!")
-                                ? Script.error(30)
-                                : transaction.contains("?") ? "" : steps;
-                script =
-                        first
-                                ? script.then(++client, request, response)
-                                : script.meanwhile(++client, request, response);
+                String response = transaction.contains("!") ? Script.error(30) : transaction.contains("?") ? "" : steps;
+                script = first
+                        ? script.then(++client, request, response)
+                        : script.meanwhile(++client, request, response);
                 first = false;
             }
         }
@@ -47,10 +38,7 @@ class TxnWorkloadTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     w0=1 ; r0=7                          | READ_UNCOMMITTED    | nobody had written that
                     r0=1 ; w0=1                          | READ_UNCOMMITTED    | nobody had written that
                     w0=1 r0=-                            | READ_UNCOMMITTED    | key 0 = null after it had written 1
@@ -79,15 +67,14 @@ class TxnWorkloadTest {
     @ParameterizedTest
     @EnumSource(ConsistencyModel.class)
     void aTransactionThatTimedOutMayCommitLaterOrNever(ConsistencyModel model) {
-        assertThat(history(model, "? w0=1 w1=1 ; ? w2=1 ; r0=- ; r0=1 r1=1 r2=-").result())
+        assertThat(history(model, "? w0=1 w1=1 ; ? w2=1 ; r0=- ; r0=1 r1=1 r2=-")
+                        .result())
                 .startsWith("VALID");
     }
 
     @Test
     void aSearchThatGivesUpIsNotValid() {
-        assertThat(
-                        history(ConsistencyModel.SERIALIZABLE, "w0=1 ; w0=2 ; r0=1")
-                                .result(Budget.states(0)))
+        assertThat(history(ConsistencyModel.SERIALIZABLE, "w0=1 ; w0=2 ; r0=1").result(Budget.states(0)))
                 .startsWith("UNKNOWN");
     }
 
@@ -101,9 +88,8 @@ class TxnWorkloadTest {
     void theAnswerRepeatsTheOperations() {
         var script = new Script(new TxnWorkload(ConsistencyModel.READ_UNCOMMITTED, new Random(1)));
 
-        assertThat(
-                        script.then(1, "{'type':'txn','txn':[['w',0,1]]}", "{'txn':[['w',0,2]]}")
-                                .result())
+        assertThat(script.then(1, "{'type':'txn','txn':[['w',0,1]]}", "{'txn':[['w',0,2]]}")
+                        .result())
                 .isEqualTo("INVALID: n0 turned the operation [\"w\",0,1] into [\"w\",0,2].");
     }
 }

@@ -10,11 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RealWorldTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '§',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
                     JAVA   | true  | long now = System.currentTimeMillis();
                     JAVA   | true  | String id = java.util.UUID.randomUUID().toString();
                     JAVA   | true  | Collections.shuffle(peers);
@@ -42,15 +38,12 @@ class RealWorldTest {
         String letters = "ab \n\"'`#/*\\";
         for (int i = 0; i < 3_000; i++) {
             var text = new StringBuilder();
-            random.ints(random.nextInt(30), 0, letters.length())
-                    .forEach(at -> text.append(letters.charAt(at)));
-            String bare =
-                    Comments.blanked(text.toString(), i % 2 == 0 ? Language.PYTHON : Language.GO);
+            random.ints(random.nextInt(30), 0, letters.length()).forEach(at -> text.append(letters.charAt(at)));
+            String bare = Comments.blanked(text.toString(), i % 2 == 0 ? Language.PYTHON : Language.GO);
 
             assertThat(bare).hasSameSizeAs(text).doesNotContain("\"", "'");
             for (int at = 0; at < bare.length(); at++) {
-                assertThat(bare.charAt(at))
-                        .isIn(text.charAt(at), text.charAt(at) == '\n' ? '\n' : ' ');
+                assertThat(bare.charAt(at)).isIn(text.charAt(at), text.charAt(at) == '\n' ? '\n' : ' ');
             }
         }
     }

@@ -13,8 +13,7 @@ class GrowingCacheRulesTest {
     private static final Request JOIN = toAdmin(3_000, CacheAdmin.ADD_SERVER);
 
     private static boolean isFair(int stage, Request... requests) {
-        return new GrowingCacheRules(stage)
-                .isFair(new Story(5, 1, List.of(requests), List.of(), List.of()));
+        return new GrowingCacheRules(stage).isFair(new Story(5, 1, List.of(requests), List.of(), List.of()));
     }
 
     private static Request get(int at) {

@@ -23,18 +23,14 @@ class MessagingRulesTest {
     private static final String ALL = "[[0,0,[]],[1,0,[]],[2,0,[]],[3,0,[]]]";
 
     /// Empty if nothing is wrong.
-    private static String mistake(
-            Rules rules, List<Request> requests, List<Fault> faults, String... responses) {
+    private static String mistake(Rules rules, List<Request> requests, List<Fault> faults, String... responses) {
         int servers = rules instanceof ShipOnceRules ? 2 : 1;
         Run run = Run.of(rules, new Story(servers, 1, requests, faults, List.of()));
         var left = new ArrayDeque<>(List.of(responses));
         for (Optional<Call> call = run.next(); call.isPresent(); call = run.next()) {
             String client = String.valueOf(Values.list(call.get().arguments()).getFirst());
             String response = call.get().method().equals(Call.START) ? "" : left.remove();
-            run.did(
-                    response.isEmpty()
-                            ? List.of()
-                            : List.of(new Action(Action.Kind.REPLY, client, "", response)));
+            run.did(response.isEmpty() ? List.of() : List.of(new Action(Action.Kind.REPLY, client, "", response)));
         }
         return run.mistake().map(Mistake::sentence).orElse("");
     }
@@ -45,11 +41,7 @@ class MessagingRulesTest {
     }
 
     private static String retry(int at, String response) {
-        List<Request> requests =
-                List.of(
-                        ask(10, "schedule", "tea", 0),
-                        ask(100, "take", "w1"),
-                        ask(at, "take", "w2"));
+        List<Request> requests = List.of(ask(10, "schedule", "tea", 0), ask(100, "take", "w1"), ask(at, "take", "w2"));
         return mistake(new DelayedJobsRules(2), requests, List.of(), "null", TEA, response);
     }
 
@@ -65,24 +57,19 @@ class MessagingRulesTest {
     @Test
     void aTakeThatACrashInterruptsMayHaveUsedAnAttemptOrNot() {
         List<Request> requests =
-                List.of(
-                        ask(10, "schedule", "tea", 0),
-                        ask(100, "take", "w1"),
-                        ask(1_000, "take", "w2"));
+                List.of(ask(10, "schedule", "tea", 0), ask(100, "take", "w1"), ask(1_000, "take", "w2"));
         List<Fault> crash = List.of(Fault.crash(105, 110, "n1"));
         var rules = new DelayedJobsRules(3);
 
         assertThat(mistake(rules, requests, crash, "null", "", TEA)).isEmpty();
         assertThat(mistake(rules, requests, crash, "null", "", NO_JOB)).isEmpty();
-        assertThat(mistake(rules, requests, crash, "null", NO_JOB, NO_JOB))
-                .startsWith("w2 gets no job");
+        assertThat(mistake(rules, requests, crash, "null", NO_JOB, NO_JOB)).startsWith("w2 gets no job");
         assertThat(mistake(rules, requests, List.of(), "null", "", TEA))
                 .isEqualTo("n1 is up, but doesn't respond in time to client 100's “take”.");
     }
 
     private static String secondConsumer(int stage, int at, List<Fault> faults) {
-        List<Request> polls =
-                List.of(ask(10, "poll", "billing", "ann"), ask(at, "poll", "billing", "ben"));
+        List<Request> polls = List.of(ask(10, "poll", "billing", "ann"), ask(at, "poll", "billing", "ben"));
         return mistake(new SmallKafkaRules(stage), polls, faults, ALL, ALL);
     }
 
@@ -109,18 +96,12 @@ class MessagingRulesTest {
 
     @Test
     void aReplyOfTheWrongTypeGetsASentence() {
-        List<Request> poll =
-                List.of(ask(10, "poll", "billing", "ann"), ask(50, "done", "billing", "ann", 0, 0));
+        List<Request> poll = List.of(ask(10, "poll", "billing", "ann"), ask(50, "done", "billing", "ann", 0, 0));
         for (String wrong : List.of("7", "[7]", "[[4,0,[]]]", "[[0,0,[1]]]", "[[null,0,[]]]")) {
             assertThat(mistake(new SmallKafkaRules(2), poll, List.of(), wrong))
                     .startsWith("n1 responds to poll with " + wrong + " instead of");
         }
-        assertThat(
-                        mistake(
-                                new DelayedJobsRules(2),
-                                List.of(ask(1, "deadLetters")),
-                                List.of(),
-                                "[1]"))
+        assertThat(mistake(new DelayedJobsRules(2), List.of(ask(1, "deadLetters")), List.of(), "[1]"))
                 .endsWith("instead of a list of names.");
         List<Request> order = List.of(ask(10, "order", "ann", "k1", "tea"));
         assertThat(mistake(new ShipOnceRules(1), order, List.of(), "0"))

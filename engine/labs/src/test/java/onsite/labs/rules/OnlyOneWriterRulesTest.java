@@ -36,42 +36,30 @@ class OnlyOneWriterRulesTest {
 
     @Test
     void aWorkerSendsItsTokenAndOneWithoutATokenSkipsTheWrite() {
-        Run run =
-                played(
-                        List.of(
-                                ask(10, 1, "acquire"),
-                                ask(20, 2, "acquire"),
-                                ask(30, 2, "write", "b"),
-                                ask(40, 1, "write", "a")),
-                        List.of(),
-                        "7",
-                        "0",
-                        "true");
+        Run run = played(
+                List.of(
+                        ask(10, 1, "acquire"),
+                        ask(20, 2, "acquire"),
+                        ask(30, 2, "write", "b"),
+                        ask(40, 1, "write", "a")),
+                List.of(),
+                "7",
+                "0",
+                "true");
 
         assertThat(run.answers()).hasSize(3);
-        assertThat(run.answers().getLast().request())
-                .isEqualTo(Request.of(40, 1, "n2", "write", 7, "a"));
+        assertThat(run.answers().getLast().request()).isEqualTo(Request.of(40, 1, "n2", "write", 7, "a"));
         assertThat(run.mistake()).isEmpty();
     }
 
     @Test
     void aLeaseLastsForASecondFromItsRequest() {
-        assertThat(
-                        played(
-                                        List.of(ask(10, 1, "acquire"), ask(1_008, 2, "acquire")),
-                                        List.of(),
-                                        "1",
-                                        "2")
-                                .mistake())
+        assertThat(played(List.of(ask(10, 1, "acquire"), ask(1_008, 2, "acquire")), List.of(), "1", "2")
+                        .mistake())
                 .isEmpty();
-        assertThat(
-                        played(
-                                        List.of(ask(10, 1, "acquire"), ask(1_007, 2, "acquire")),
-                                        List.of(),
-                                        "1",
-                                        "2")
-                                .mistake()
-                                .map(Mistake::sentence))
+        assertThat(played(List.of(ask(10, 1, "acquire"), ask(1_007, 2, "acquire")), List.of(), "1", "2")
+                        .mistake()
+                        .map(Mistake::sentence))
                 .contains("Client 2 gets the lock, but client 1's lease lasts for another 1 ms.");
     }
 
@@ -79,12 +67,12 @@ class OnlyOneWriterRulesTest {
     void onlyARecentRestartExcusesALockThatNobodyGets() {
         List<Request> requests = List.of(ask(3_000, 1, "acquire"));
 
-        assertThat(played(requests, List.of(Fault.crash(1_400, 1_600, "n1")), "0").mistake())
+        assertThat(played(requests, List.of(Fault.crash(1_400, 1_600, "n1")), "0")
+                        .mistake())
                 .isEmpty();
-        assertThat(
-                        played(requests, List.of(Fault.crash(1_400, 1_500, "n1")), "0")
-                                .mistake()
-                                .map(Mistake::sentence))
+        assertThat(played(requests, List.of(Fault.crash(1_400, 1_500, "n1")), "0")
+                        .mistake()
+                        .map(Mistake::sentence))
                 .contains("Client 1 can't get the lock, although nobody has it.");
     }
 }

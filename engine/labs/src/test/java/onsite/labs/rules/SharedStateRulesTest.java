@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// The limits of Transactions, Shared rate limiter, The old price and Write later.
 class SharedStateRulesTest {
-    private static Optional<String> judged(
-            Rules rules, Story story, Function<Call, List<Action>> program) {
+    private static Optional<String> judged(Rules rules, Story story, Function<Call, List<Action>> program) {
         Run run = Run.of(rules, story);
         for (Optional<Call> call = run.next(); call.isPresent(); call = run.next()) {
             run.did(call.get().method().equals(Call.START) ? List.of() : program.apply(call.get()));
@@ -50,8 +49,7 @@ class SharedStateRulesTest {
         for (String step : steps) {
             List<String> words = List.of(step.split(" ", -1));
             Object[] arguments = words.subList(1, words.size()).toArray();
-            requests.add(
-                    Request.of(30 * (requests.size() + 1), 1, "n1", words.getFirst(), arguments));
+            requests.add(Request.of(30 * (requests.size() + 1), 1, "n1", words.getFirst(), arguments));
         }
         return story(1, requests);
     }
@@ -66,30 +64,25 @@ class SharedStateRulesTest {
             assertThat(isolation.isFair(isolation.story(random, 2 + i % 12))).isTrue();
             assertThat(new OldPriceRules(stage).isFair(new OldPriceStories(random, stage).aimed()))
                     .isTrue();
-            assertThat(
-                            new WriteLaterRules(stage)
-                                    .isFair(new WriteLaterStories(random, stage).aimed()))
+            assertThat(new WriteLaterRules(stage).isFair(new WriteLaterStories(random, stage).aimed()))
                     .isTrue();
             int shared = 2 + i % 2;
-            assertThat(
-                            new RateLimiterRules(shared)
-                                    .isFair(new RateLimiterStories(random, shared).aimed()))
+            assertThat(new RateLimiterRules(shared).isFair(new RateLimiterStories(random, shared).aimed()))
                     .isTrue();
         }
     }
 
     @Test
     void writeSkewIsAMistakeFromStageThree() {
-        Story skew =
-                transactions(
-                        "begin T1",
-                        "begin T2",
-                        "read T1 a",
-                        "read T2 b",
-                        "write T1 b plum1",
-                        "write T2 a plum2",
-                        "commit T1",
-                        "commit T2");
+        Story skew = transactions(
+                "begin T1",
+                "begin T2",
+                "read T1 a",
+                "read T2 b",
+                "write T1 b plum1",
+                "write T2 a plum2",
+                "commit T1",
+                "commit T2");
         Function<Call, List<Action>> commitsAll =
                 call -> List.of(reply(call, call.method().equals("commit") ? "true" : "null"));
 
@@ -103,34 +96,24 @@ class SharedStateRulesTest {
     void aDeadValueIsFoundInTheServersFields() {
         Story aborted = transactions("begin T1", "write T1 a plum1", "abort T1");
         Function<String, Function<Call, List<Action>>> keeping =
-                json ->
-                        call ->
-                                List.of(
-                                        reply(call, "null"),
-                                        new Action(Action.Kind.KNOWS, "old", "", json));
+                json -> call -> List.of(reply(call, "null"), new Action(Action.Kind.KNOWS, "old", "", json));
 
-        assertThat(judged(new IsolationRules(4), aborted, keeping.apply("[\"plum12\"]"))).isEmpty();
+        assertThat(judged(new IsolationRules(4), aborted, keeping.apply("[\"plum12\"]")))
+                .isEmpty();
         assertThat(judged(new IsolationRules(4), aborted, keeping.apply("[\"plum1\"]")))
                 .hasValueSatisfying(it -> assertThat(it).startsWith("n1 still keeps \"plum1\""));
     }
 
     @Test
     void theEleventhRequestMayComeASecondAfterTheFirstButNoSooner() {
-        Function<Integer, Story> lastAt =
-                last ->
-                        story(
-                                1,
-                                IntStream.range(0, 11)
-                                        .mapToObj(i ->
-                                                Request.of(
-                                                        i < 10 ? 10 : last,
-                                                        1 + i,
-                                                        "n1",
-                                                        "allow",
-                                                        "Ann"))
-                                        .toList());
+        Function<Integer, Story> lastAt = last -> story(
+                1,
+                IntStream.range(0, 11)
+                        .mapToObj(i -> Request.of(i < 10 ? 10 : last, 1 + i, "n1", "allow", "Ann"))
+                        .toList());
 
-        assertThat(judged(new RateLimiterRules(1), lastAt.apply(1_010), always("true"))).isEmpty();
+        assertThat(judged(new RateLimiterRules(1), lastAt.apply(1_010), always("true")))
+                .isEmpty();
         assertThat(judged(new RateLimiterRules(1), lastAt.apply(1_009), always("true")))
                 .hasValue("Ann gets 11 requests through within 999 ms.");
     }
@@ -144,28 +127,17 @@ class SharedStateRulesTest {
 
     @Test
     void aRequestThatWaitsNeedsRoomInOneOfTheSecondsAroundIt() {
-        Function<Integer, Story> secondBurstAt =
-                at -> {
-                    var requests =
-                            new ArrayList<>(List.of(Request.of(500, 21, "n2", "allow", "Ann")));
-                    for (int i = 1; i <= 20; i++) {
-                        requests.add(Request.of(i <= 10 ? 10 : at, i, "n1", "allow", "Ann"));
-                    }
-                    return story(
-                            3, requests, Fault.of(Fault.Kind.LATE, 490, 510, 1_100, "n2", "n1"));
-                };
+        Function<Integer, Story> secondBurstAt = at -> {
+            var requests = new ArrayList<>(List.of(Request.of(500, 21, "n2", "allow", "Ann")));
+            for (int i = 1; i <= 20; i++) {
+                requests.add(Request.of(i <= 10 ? 10 : at, i, "n1", "allow", "Ann"));
+            }
+            return story(3, requests, Fault.of(Fault.Kind.LATE, 490, 510, 1_100, "n2", "n1"));
+        };
         var rules = new RateLimiterRules(2);
-        assertThat(
-                        judged(
-                                rules,
-                                secondBurstAt.apply(2_010),
-                                SharedStateRulesTest::allowsSlowlyOnN2))
+        assertThat(judged(rules, secondBurstAt.apply(2_010), SharedStateRulesTest::allowsSlowlyOnN2))
                 .isEmpty();
-        assertThat(
-                        judged(
-                                rules,
-                                secondBurstAt.apply(2_009),
-                                SharedStateRulesTest::allowsSlowlyOnN2))
+        assertThat(judged(rules, secondBurstAt.apply(2_009), SharedStateRulesTest::allowsSlowlyOnN2))
                 .hasValue("Ann gets 21 requests through within 1999 ms.");
     }
 
@@ -179,11 +151,12 @@ class SharedStateRulesTest {
     @Test
     void aServerThatIsCutOffHasThreeSecondsToOpenAgain() {
         Fault cut = Fault.of(Fault.Kind.CUT, 1, 9_000, 0, "n3");
-        Function<Integer, Story> at =
-                time -> story(3, List.of(Request.of(time, 1, "n3", "allow", "Ann")), cut);
+        Function<Integer, Story> at = time -> story(3, List.of(Request.of(time, 1, "n3", "allow", "Ann")), cut);
 
-        assertThat(judged(new RateLimiterRules(3), at.apply(2_900), always("false"))).isEmpty();
-        assertThat(judged(new RateLimiterRules(3), at.apply(3_100), always("false"))).isPresent();
+        assertThat(judged(new RateLimiterRules(3), at.apply(2_900), always("false")))
+                .isEmpty();
+        assertThat(judged(new RateLimiterRules(3), at.apply(3_100), always("false")))
+                .isPresent();
     }
 
     @Test
@@ -200,11 +173,10 @@ class SharedStateRulesTest {
 
         assertThat(judged(new WriteLaterRules(1), view, always("null")))
                 .hasValue("n1 confirmed 1 view of cats, but 2 seconds later, the database has 0.");
-        assertThat(
-                        judged(
-                                new WriteLaterRules(2),
-                                view.with(view.requests(), List.of(Fault.crash(2, 5, "n1"))),
-                                always("null")))
+        assertThat(judged(
+                        new WriteLaterRules(2),
+                        view.with(view.requests(), List.of(Fault.crash(2, 5, "n1"))),
+                        always("null")))
                 .hasValue(
                         "n1 confirmed 1 view of cats, but after 5 seconds in which everything works, the database has 0.");
     }
@@ -214,11 +186,10 @@ class SharedStateRulesTest {
         Story slow = transactions("begin T1", "begin T2", "commit T1");
         Story fast = slow.with(slow.requests().stream().map(it -> it.at(30)).toList(), List.of());
         var calls = new ArrayList<Call>();
-        Function<Call, List<Action>> noting =
-                call -> {
-                    calls.add(call);
-                    return List.of(reply(call, "true"));
-                };
+        Function<Call, List<Action>> noting = call -> {
+            calls.add(call);
+            return List.of(reply(call, "true"));
+        };
 
         assertThat(judged(new IsolationRules(1), fast, noting)).isEmpty();
         assertThat(calls).extracting(Call::method).containsExactly("begin", "begin", "commit");
@@ -227,14 +198,9 @@ class SharedStateRulesTest {
 
     @Test
     void resultsOfTheWrongTypeGetASentence() {
-        Function<String, Story> asking =
-                method -> story(1, List.of(Request.of(10, 1, "n1", method, "cats")));
+        Function<String, Story> asking = method -> story(1, List.of(Request.of(10, 1, "n1", method, "cats")));
 
-        assertThat(
-                        judged(
-                                new IsolationRules(1),
-                                transactions("begin T1", "commit T1"),
-                                always("[]")))
+        assertThat(judged(new IsolationRules(1), transactions("begin T1", "commit T1"), always("[]")))
                 .hasValue("T1's commit returns [] instead of true or false.");
         assertThat(judged(new RateLimiterRules(1), asking.apply("allow"), always("1")))
                 .hasValue("n1 returns 1 instead of true or false.");

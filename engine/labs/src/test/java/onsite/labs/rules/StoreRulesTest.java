@@ -64,58 +64,52 @@ class StoreRulesTest {
         return run;
     }
 
-    private static String verdict(
-            Rules rules, Story story, BiFunction<String, String, List<Action>> server) {
-        return play(Run.of(rules, story), server).mistake().map(Mistake::sentence).orElse("right");
+    private static String verdict(Rules rules, Story story, BiFunction<String, String, List<Action>> server) {
+        return play(Run.of(rules, story), server)
+                .mistake()
+                .map(Mistake::sentence)
+                .orElse("right");
     }
 
     /// Writes take a sync, and reads return these results, one after another.
     private static String returning(Rules rules, Story story, @Nullable Object... results) {
         var left = new ArrayList<>(Arrays.asList(results));
-        return verdict(
-                rules,
-                story,
-                (method, client) ->
-                        switch (method) {
-                            case "put", "remove" -> List.of(SYNC, reply(client, null));
-                            case "get", "scan" -> List.of(reply(client, left.removeFirst()));
-                            default -> List.of();
-                        });
+        return verdict(rules, story, (method, client) -> switch (method) {
+            case "put", "remove" -> List.of(SYNC, reply(client, null));
+            case "get", "scan" -> List.of(reply(client, left.removeFirst()));
+            default -> List.of();
+        });
     }
 
     @Test
     void anInterruptedWriteMayCountOrNotButCantChangeItsMind() {
-        Story story =
-                story(
-                        List.of(Fault.crash(45, 47, "n1")),
-                        ask(10, "put", "k", "old"),
-                        ask(40, "put", "k", "new"),
-                        ask(60, "get", "k"),
-                        RESTART,
-                        ask(100, "get", "k"));
+        Story story = story(
+                List.of(Fault.crash(45, 47, "n1")),
+                ask(10, "put", "k", "old"),
+                ask(40, "put", "k", "new"),
+                ask(60, "get", "k"),
+                RESTART,
+                ask(100, "get", "k"));
 
         assertThat(returning(LOG, story, "old", "old")).isEqualTo("right");
         assertThat(returning(LOG, story, "new", "new")).isEqualTo("right");
         assertThat(returning(LOG, story, "old", "new"))
-                .isEqualTo(
-                        "get(\"k\") returns \"old\", but after a restart, get(\"k\") returns \"new\".");
+                .isEqualTo("get(\"k\") returns \"old\", but after a restart, get(\"k\") returns \"new\".");
         assertThat(returning(LOG, story, "new", "old")).contains("but after a restart");
         assertThat(returning(LOG, story, null, null))
-                .isEqualTo(
-                        "n1 confirmed put(\"k\", \"old\"), but after a crash, get(\"k\") finds nothing.");
+                .isEqualTo("n1 confirmed put(\"k\", \"old\"), but after a crash, get(\"k\") finds nothing.");
         assertThat(returning(LOG, story, "ne", "ne")).contains("only 2 of the 3 characters");
         assertThat(returning(LOG, story, 7, 7)).endsWith("returns 7 instead of a string.");
     }
 
     @Test
     void eitherOfTwoSimultaneousWritesMayWin() {
-        Story story =
-                story(
-                        List.of(),
-                        ask(10, "put", "k", "a"),
-                        ask(12, "remove", "k").by(2),
-                        ask(60, "get", "k"),
-                        ask(70, "get", "k"));
+        Story story = story(
+                List.of(),
+                ask(10, "put", "k", "a"),
+                ask(12, "remove", "k").by(2),
+                ask(60, "get", "k"),
+                ask(70, "get", "k"));
 
         assertThat(returning(LOG, story, "a", "a")).isEqualTo("right");
         assertThat(returning(LOG, story, null, null)).isEqualTo("right");
@@ -124,13 +118,12 @@ class StoreRulesTest {
 
     @Test
     void aScanHasExactlyTheKeysOfItsRangeInOrder() {
-        Story story =
-                story(
-                        List.of(),
-                        ask(10, "put", "a", "1"),
-                        ask(30, "put", "b", "2"),
-                        ask(50, "put", "c", "3"),
-                        ask(70, "scan", "a", "c"));
+        Story story = story(
+                List.of(),
+                ask(10, "put", "a", "1"),
+                ask(30, "put", "b", "2"),
+                ask(50, "put", "c", "3"),
+                ask(70, "scan", "a", "c"));
         List<String> a = List.of("a", "1");
         List<String> b = List.of("b", "2");
 
@@ -138,24 +131,19 @@ class StoreRulesTest {
         assertThat(returning(LSM, story, List.of(b))).endsWith("scan leaves out \"a\".");
         assertThat(returning(LSM, story, List.of(b, a))).endsWith("\"b\" before \"a\".");
         assertThat(returning(LSM, story, List.of(a, a, b))).endsWith("\"a\" twice.");
-        assertThat(returning(LSM, story, List.of(a, b, List.of("c", "3"))))
-                .endsWith("isn't in that range.");
+        assertThat(returning(LSM, story, List.of(a, b, List.of("c", "3")))).endsWith("isn't in that range.");
         assertThat(returning(LSM, story, a)).endsWith("instead of a pair [key, value].");
         assertThat(returning(LSM, story, Map.of())).endsWith("instead of a list.");
     }
 
     @Test
     void onlyAFullDiskExcusesARefusal() {
-        BiFunction<String, String, List<Action>> refusing =
-                (method, client) ->
-                        method.equals(Call.START)
-                                ? List.of()
-                                : List.of(new Action(Kind.REFUSE, client, "", "\"full\""));
+        BiFunction<String, String, List<Action>> refusing = (method, client) ->
+                method.equals(Call.START) ? List.of() : List.of(new Action(Kind.REFUSE, client, "", "\"full\""));
         List<Fault> full = List.of(Fault.of(Fault.Kind.FULL_DISK, 1, 50, 0, "n1"));
 
         assertThat(verdict(LOG, story(full, ask(10, "remove", "k")), refusing)).isEqualTo("right");
-        assertThat(verdict(LOG, story(full, ask(60, "remove", "k")), refusing))
-                .endsWith("although its disk has room.");
+        assertThat(verdict(LOG, story(full, ask(60, "remove", "k")), refusing)).endsWith("although its disk has room.");
         assertThat(verdict(LOG, story(full, ask(10, "get", "k")), refusing)).contains("refuses");
         assertThat(verdict(LOG, story(List.of(), RESTART, ask(100, "get", "k")), refusing))
                 .contains("refuses");
@@ -163,22 +151,16 @@ class StoreRulesTest {
 
     /// After each start, a timer reads everything.
     private static String preloading(boolean getWaits) {
-        return verdict(
-                LSM,
-                story(List.of(), RESTART, ask(100, "get", "k")),
-                (method, client) ->
-                        switch (method) {
-                            case Call.START ->
-                                    List.of(new Action(Kind.AFTER, "1", "load", "[\"c1.1\"]"));
-                            case "load" -> List.of(read(50_000), reply(client, null));
-                            default -> getWaits ? List.of() : List.of(reply(client, null));
-                        });
+        return verdict(LSM, story(List.of(), RESTART, ask(100, "get", "k")), (method, client) -> switch (method) {
+            case Call.START -> List.of(new Action(Kind.AFTER, "1", "load", "[\"c1.1\"]"));
+            case "load" -> List.of(read(50_000), reply(client, null));
+            default -> getWaits ? List.of() : List.of(reply(client, null));
+        });
     }
 
     @Test
     void noTimerCanLoadTheStoreBeforeTheFirstGetAfterARestart() {
-        assertThat(preloading(true))
-                .isEqualTo("get(\"k\") reads 50,000 bytes from the disk. The limit is 10,000.");
+        assertThat(preloading(true)).isEqualTo("get(\"k\") reads 50,000 bytes from the disk. The limit is 10,000.");
         assertThat(preloading(false)).isEqualTo("right");
     }
 
@@ -187,13 +169,10 @@ class StoreRulesTest {
         return verdict(
                 rules,
                 story,
-                (method, client) ->
-                        method.equals("put")
-                                ? Stream.concat(
-                                                Stream.of(actions),
-                                                Stream.of(SYNC, reply(client, null)))
-                                        .toList()
-                                : List.of());
+                (method, client) -> method.equals("put")
+                        ? Stream.concat(Stream.of(actions), Stream.of(SYNC, reply(client, null)))
+                                .toList()
+                        : List.of());
     }
 
     @Test
@@ -240,12 +219,11 @@ class StoreRulesTest {
         return verdict(
                 new BTreeRules(2),
                 new Story(1, 1, requests, List.of(), List.of()),
-                (method, client) ->
-                        switch (method) {
-                            case "put" -> List.of(append("tree", 2_000), reply(client, null));
-                            case "remove" -> List.of(reply(client, null));
-                            default -> List.of();
-                        });
+                (method, client) -> switch (method) {
+                    case "put" -> List.of(append("tree", 2_000), reply(client, null));
+                    case "remove" -> List.of(reply(client, null));
+                    default -> List.of();
+                });
     }
 
     @Test
@@ -256,16 +234,14 @@ class StoreRulesTest {
 
     @Test
     void crashesHitEveryStepAndTheirStoriesGiveTheSameRunAgain() {
-        BiFunction<String, String, List<Action>> server =
-                (method, client) ->
-                        method.equals(Call.START)
-                                ? List.of()
-                                : List.of(
-                                        append("new", 9),
-                                        new Action(Kind.WRITE, "tree", "0", "\"leaf\""),
-                                        SYNC,
-                                        new Action(Kind.RENAME, "new", "", "\"log\""),
-                                        reply(client, null));
+        BiFunction<String, String, List<Action>> server = (method, client) -> method.equals(Call.START)
+                ? List.of()
+                : List.of(
+                        append("new", 9),
+                        new Action(Kind.WRITE, "tree", "0", "\"leaf\""),
+                        SYNC,
+                        new Action(Kind.RENAME, "new", "", "\"log\""),
+                        reply(client, null));
         Story story = story(List.of(), ask(10, "put", "k", "a"), ask(50, "put", "k", "b"));
         Rules tree = new BTreeRules(3);
         var before = new HashSet<Replay.Event.Kind>();
@@ -287,20 +263,14 @@ class StoreRulesTest {
             }
         }
         assertThat(kinds).isEqualTo(tree.faults());
-        assertThat(before)
-                .extracting(Enum::name)
-                .contains("APPEND", "WRITE", "SYNC", "RENAME", "REPLY");
+        assertThat(before).extracting(Enum::name).contains("APPEND", "WRITE", "SYNC", "RENAME", "REPLY");
     }
 
     @Test
     void everyRandomStoryIsFair() {
         for (int stage = 1; stage <= 5; stage++) {
             int early = Math.min(stage, 3);
-            for (Rules rules :
-                    List.of(
-                            new PowerFailureRules(stage),
-                            new LsmTreeRules(early),
-                            new BTreeRules(early))) {
+            for (Rules rules : List.of(new PowerFailureRules(stage), new LsmTreeRules(early), new BTreeRules(early))) {
                 for (int seed = 0; seed < 36; seed++) {
                     assertThat(rules.isFair(rules.story(new Random(seed * 7_919L), 2 + seed % 12)))
                             .as("%s, seed %d", rules, seed)
@@ -316,8 +286,7 @@ class StoreRulesTest {
         var checksum = new CRC32();
         Stream.concat(load.requests().stream(), load.last().stream())
                 .filter(it -> !it.method().equals(Request.RESTART))
-                .map(it ->
-                        it.method() + " " + it.arguments().toString().replaceAll("[\\[\\],]", ""))
+                .map(it -> it.method() + " " + it.arguments().toString().replaceAll("[\\[\\],]", ""))
                 .forEach(line -> checksum.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
 
         assertThat(checksum.getValue())
@@ -325,8 +294,7 @@ class StoreRulesTest {
                 .isEqualTo(Amplification.REAL.load());
         assertThat(LSM.benchmarks())
                 .hasSize(2)
-                .allSatisfy(real ->
-                        assertThat(LSM.measurements())
-                                .allMatch(it -> real.measured().containsKey(it.label())));
+                .allSatisfy(real -> assertThat(LSM.measurements())
+                        .allMatch(it -> real.measured().containsKey(it.label())));
     }
 }

@@ -25,8 +25,7 @@ class TransactionRulesTest {
 
     @Test
     void aBalanceHasToBeAWholeNumber() {
-        var story =
-                new Story(3, 1, List.of(Request.of(10, 1, "n2", "balance")), List.of(), List.of());
+        var story = new Story(3, 1, List.of(Request.of(10, 1, "n2", "balance")), List.of(), List.of());
 
         assertThat(mistake(BANKS, story, (_, client) -> List.of(reply(client, "100"))))
                 .hasValue("n2 returns \"100\" as its balance.");
@@ -39,16 +38,14 @@ class TransactionRulesTest {
 
         assertThat(mistake(BANKS, transferOf(101), refuses)).isEmpty();
         assertThat(mistake(BANKS, transferOf(100), refuses))
-                .hasValue(
-                        "n1 has enough money and nothing is in the way, but n3 refuses the transfer of 100.");
+                .hasValue("n1 has enough money and nothing is in the way, but n3 refuses the transfer of 100.");
     }
 
     @Test
     void onlyThePartnerOfABankThatIsGoneMayWait() {
         assertThat(mistake(BANKS, withoutN1("n2"), (_, _) -> List.of())).isEmpty();
         assertThat(mistake(BANKS, withoutN1("n3"), (_, _) -> List.of()))
-                .hasValue(
-                        "Everything except n1 has worked for 5 seconds, but n3 doesn't return its balance.");
+                .hasValue("Everything except n1 has worked for 5 seconds, but n3 doesn't return its balance.");
     }
 
     @Test
@@ -60,20 +57,14 @@ class TransactionRulesTest {
     @Test
     void givingUpOnATripNeedsAReason() {
         assertThat(mistake(TRIPS, trips(ROME), (_, client) -> List.of(reply(client, false))))
-                .hasValue(
-                        "Everything works and nobody has refused, but n1 gives up on the trip to Rome.");
+                .hasValue("Everything works and nobody has refused, but n1 gives up on the trip to Rome.");
     }
 
     @Test
     void anOrderNeedsACustomer() {
         var swapped = new Action(Action.Kind.SEND, "flights", "order", "[\"Rome\",\"key\"]");
 
-        assertThat(
-                        mistake(
-                                TRIPS,
-                                trips(ROME),
-                                (method, _) ->
-                                        method.equals("book") ? List.of(swapped) : List.of()))
+        assertThat(mistake(TRIPS, trips(ROME), (method, _) -> method.equals("book") ? List.of(swapped) : List.of()))
                 .hasValue("n1 orders for the trip \"key\", which no customer asked for.");
     }
 
@@ -105,18 +96,14 @@ class TransactionRulesTest {
         Fault late = Fault.of(Fault.Kind.LATE, 1, 100, 1_000, "n1", "hotel");
         Fault twice = Fault.of(Fault.Kind.TWICE, 50, 100, 990, "n1", "hotel");
 
-        assertThat(TRIPS.isFair(trips().with(List.of(ROME), List.of(late, twice)))).isTrue();
+        assertThat(TRIPS.isFair(trips().with(List.of(ROME), List.of(late, twice))))
+                .isTrue();
         assertThat(TRIPS.isFair(trips().with(List.of(ROME), List.of(late, twice.with(995, 0)))))
                 .isFalse();
     }
 
     private static Story transferOf(int amount) {
-        return new Story(
-                3,
-                1,
-                List.of(new Transfer("n1", "n2", amount).request(10, 1, "n3")),
-                List.of(),
-                List.of());
+        return new Story(3, 1, List.of(new Transfer("n1", "n2", amount).request(10, 1, "n3")), List.of(), List.of());
     }
 
     private static Story withoutN1(String asked) {
@@ -137,16 +124,12 @@ class TransactionRulesTest {
     }
 
     /// @param server gets the method, and the client or sender
-    private static Optional<String> mistake(
-            Rules rules, Story story, BiFunction<String, String, List<Action>> server) {
+    private static Optional<String> mistake(Rules rules, Story story, BiFunction<String, String, List<Action>> server) {
         Run run = Run.of(rules, story);
         for (Optional<Call> next = run.next(); next.isPresent(); next = run.next()) {
             Call call = next.get();
             String caller = String.valueOf(Values.list(call.arguments()).getFirst());
-            run.did(
-                    call.method().equals(Call.START)
-                            ? List.of()
-                            : server.apply(call.method(), caller));
+            run.did(call.method().equals(Call.START) ? List.of() : server.apply(call.method(), caller));
         }
         return run.mistake().map(Mistake::sentence);
     }

@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class WhosAliveRulesTest {
     private static boolean isFair(int stage, Fault... faults) {
-        return new WhosAliveRules(stage)
-                .isFair(new Story(5, 1, List.of(), List.of(faults), List.of()));
+        return new WhosAliveRules(stage).isFair(new Story(5, 1, List.of(), List.of(faults), List.of()));
     }
 
     /// An unfair story would pass every program without a word.

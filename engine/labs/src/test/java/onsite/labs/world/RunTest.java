@@ -14,45 +14,33 @@ import org.junit.jupiter.api.Test;
 
 /// Plays runs with a server that saves a note, tells `n2`, and replies.
 class RunTest {
-    private static final Rules RULES =
-            new Rules() {
-                @Override
-                public Story story(Random random, int size) {
-                    var requests = new ArrayList<Request>();
-                    for (int i = 0; i < size; i++) {
-                        requests.add(
-                                Request.of(
-                                        1 + random.nextInt(200),
-                                        1 + i % 3,
-                                        "n" + (1 + random.nextInt(3)),
-                                        "save"));
-                    }
-                    return new Story(
-                            3,
-                            random.nextInt(99),
-                            requests,
-                            List.of(),
-                            List.of(Request.of(0, 9, "n1", "save")));
-                }
+    private static final Rules RULES = new Rules() {
+        @Override
+        public Story story(Random random, int size) {
+            var requests = new ArrayList<Request>();
+            for (int i = 0; i < size; i++) {
+                requests.add(Request.of(1 + random.nextInt(200), 1 + i % 3, "n" + (1 + random.nextInt(3)), "save"));
+            }
+            return new Story(3, random.nextInt(99), requests, List.of(), List.of(Request.of(0, 9, "n1", "save")));
+        }
 
-                @Override
-                public Set<Kind> faults() {
-                    return EnumSet.allOf(Kind.class);
-                }
+        @Override
+        public Set<Kind> faults() {
+            return EnumSet.allOf(Kind.class);
+        }
 
-                @Override
-                public Optional<Mistake> wrong(Run run) {
-                    return Optional.empty();
-                }
+        @Override
+        public Optional<Mistake> wrong(Run run) {
+            return Optional.empty();
+        }
 
-                @Override
-                public List<Measurement> measurements() {
-                    return List.of();
-                }
-            };
+        @Override
+        public List<Measurement> measurements() {
+            return List.of();
+        }
+    };
 
-    private static final EnumSet<Kind> ONLY_IN_STORAGE_LABS =
-            EnumSet.of(Kind.FULL_DISK, Kind.TORN, Kind.REORDERED);
+    private static final EnumSet<Kind> ONLY_IN_STORAGE_LABS = EnumSet.of(Kind.FULL_DISK, Kind.TORN, Kind.REORDERED);
 
     private record Seen(int at, Call call) {}
 
@@ -69,7 +57,8 @@ class RunTest {
                                     new Action(
                                             Action.Kind.REPLY,
                                             String.valueOf(
-                                                    Values.list(call.get().arguments()).getFirst()),
+                                                    Values.list(call.get().arguments())
+                                                            .getFirst()),
                                             "",
                                             "null"))
                             : List.of());
@@ -154,52 +143,40 @@ class RunTest {
         Run run = saving(Fault.crash(30, 2_000, "n3"));
         var _ = play(run);
 
-        assertThat(run.answers().getLast().start())
-                .isGreaterThanOrEqualTo(2_000 + RULES.recovery());
+        assertThat(run.answers().getLast().start()).isGreaterThanOrEqualTo(2_000 + RULES.recovery());
     }
 
     @Test
     void aClockJumpsBackAndLuckIsSharedOnlyWhenTheStorySaysSo() {
-        assertThat(play(saving(Fault.of(Kind.CLOCK, 5, 99, 8, "n1"))).get(3).call.clock())
+        assertThat(play(saving(Fault.of(Kind.CLOCK, 5, 99, 8, "n1")))
+                        .get(3)
+                        .call
+                        .clock())
                 .isEqualTo(RULES.epoch() + 3);
         assertThat(play(saving()).stream().limit(3).map(it -> it.call.luck()).distinct())
                 .hasSize(3);
-        assertThat(
-                        play(saving(Fault.of(Kind.SAME_LUCK, 0, 9, 0))).stream()
-                                .limit(3)
-                                .map(it -> it.call.luck())
-                                .distinct())
+        assertThat(play(saving(Fault.of(Kind.SAME_LUCK, 0, 9, 0))).stream()
+                        .limit(3)
+                        .map(it -> it.call.luck())
+                        .distinct())
                 .hasSize(1);
     }
 
     @Test
     void aScriptWaitsForItsMomentAndTellsAnOrdinaryStory() {
-        Run first =
-                Run.directed(
-                        RULES,
-                        3,
-                        1,
-                        new Chaos(RULES, new Random(1), 0, Map.of()),
-                        script -> {
-                            Fault cut = Fault.of(Kind.CUT, 1, 9_000, 0, "n2");
-                            script.add(cut);
-                            Request save = script.ask("n1", "save", List.of());
-                            script.when(
-                                    () -> script.hasEnded(save),
-                                    9_000,
-                                    () ->
-                                            script.after(
-                                                    100,
-                                                    () -> {
-                                                        script.end(cut);
-                                                        var _ = script.ask("n3", "save", List.of());
-                                                        script.finish(
-                                                                List.of(
-                                                                        Request.of(
-                                                                                0, 1, "n1",
-                                                                                "save")));
-                                                    }));
-                        });
+        Run first = Run.directed(RULES, 3, 1, new Chaos(RULES, new Random(1), 0, Map.of()), script -> {
+            Fault cut = Fault.of(Kind.CUT, 1, 9_000, 0, "n2");
+            script.add(cut);
+            Request save = script.ask("n1", "save", List.of());
+            script.when(
+                    () -> script.hasEnded(save),
+                    9_000,
+                    () -> script.after(100, () -> {
+                        script.end(cut);
+                        var _ = script.ask("n3", "save", List.of());
+                        script.finish(List.of(Request.of(0, 1, "n1", "save")));
+                    }));
+        });
         List<Seen> seen = play(first);
         Run again = Run.of(RULES, first.told());
 
@@ -214,12 +191,7 @@ class RunTest {
         var kinds = EnumSet.noneOf(Kind.class);
         for (int seed = 0; seed < 2_000; seed++) {
             var random = new Random(seed * 7_919L);
-            var chaos =
-                    new Chaos(
-                            RULES,
-                            random,
-                            1 + seed % 8,
-                            Map.of("SYNC", 5.0, "REPLY", 5.0, "SEND saved", 5.0));
+            var chaos = new Chaos(RULES, random, 1 + seed % 8, Map.of("SYNC", 5.0, "REPLY", 5.0, "SEND saved", 5.0));
             Run first = Run.of(RULES, chaos.prepared(RULES.story(random, 2 + seed % 12)), chaos);
             List<Seen> seen = play(first);
             Run again = Run.shown(RULES, Story.read(first.told().json()));

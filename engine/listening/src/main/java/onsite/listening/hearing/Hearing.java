@@ -28,8 +28,7 @@ public record Hearing(Path model) {
     ///
     /// @param progress gets the percentage that is done
     /// @throws IOException if the process fails; the message has what it printed
-    public Speech transcribe(Recording recording, IntConsumer progress)
-            throws IOException, InterruptedException {
+    public Speech transcribe(Recording recording, IntConsumer progress) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command()).redirectErrorStream(true);
         builder.environment().put("ORT_DISABLE_TELEMETRY", "1");
         Process process = builder.start();
@@ -44,8 +43,7 @@ public record Hearing(Path model) {
         }
     }
 
-    private static Speech talk(Process process, Recording recording, IntConsumer progress)
-            throws IOException {
+    private static Speech talk(Process process, Recording recording, IntConsumer progress) throws IOException {
         var sound = new DataOutputStream(process.getOutputStream());
         sound.writeInt(recording.bytes());
         recording.writeTo(sound);
@@ -54,8 +52,7 @@ public record Hearing(Path model) {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(Listener.SPEECH)) {
-                    return Listener.JSON.readValue(
-                            line.substring(Listener.SPEECH.length()), Speech.class);
+                    return Listener.JSON.readValue(line.substring(Listener.SPEECH.length()), Speech.class);
                 } else if (line.startsWith(Listener.PROGRESS)) {
                     progress.accept(Integer.parseInt(line.substring(Listener.PROGRESS.length())));
                 } else if (complaint.length() < COMPLAINT_MAX) {
@@ -72,21 +69,20 @@ public record Hearing(Path model) {
                 .filter(nice -> Files.isExecutable(Path.of(nice)))
                 .findFirst()
                 .ifPresent(nice -> words.addAll(List.of(nice, "-n", "10")));
-        words.addAll(
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx400m",
-                        "-Xmn16m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        // Both would leave sound on the disk.
-                        "-XX:-CreateCoredumpOnCrash",
-                        "-XX:+SuppressFatalErrorMessage",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Listener.class.getName(),
-                        model.toString()));
+        words.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx400m",
+                "-Xmn16m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                // Both would leave sound on the disk.
+                "-XX:-CreateCoredumpOnCrash",
+                "-XX:+SuppressFatalErrorMessage",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Listener.class.getName(),
+                model.toString()));
         return words;
     }
 }

@@ -27,13 +27,12 @@ final class Listener {
         in.readFully(sound);
         Thread.ofPlatform().daemon().start(Listener::endWithParent);
         try (var whisper = new Whisper(Path.of(arguments[0]))) {
-            Speech speech =
-                    new Transcriber(
-                                    whisper,
-                                    ByteBuffer.wrap(sound)
-                                            .order(ByteOrder.LITTLE_ENDIAN)
-                                            .asShortBuffer())
-                            .transcribe(percent -> System.out.println(PROGRESS + percent));
+            Speech speech = new Transcriber(
+                            whisper,
+                            ByteBuffer.wrap(sound)
+                                    .order(ByteOrder.LITTLE_ENDIAN)
+                                    .asShortBuffer())
+                    .transcribe(percent -> System.out.println(PROGRESS + percent));
             System.out.println(SPEECH + JSON.writeValueAsString(speech));
         }
     }

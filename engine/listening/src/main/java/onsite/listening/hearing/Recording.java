@@ -29,13 +29,12 @@ public final class Recording implements AutoCloseable {
 
     /// @param folder on the disk that holds the sound
     public Recording(Path folder) throws IOException {
-        file =
-                FileChannel.open(
-                        folder.resolve("recording-" + UUID.randomUUID()),
-                        StandardOpenOption.CREATE_NEW,
-                        StandardOpenOption.READ,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.DELETE_ON_CLOSE); // Unix unlinks it at once
+        file = FileChannel.open(
+                folder.resolve("recording-" + UUID.randomUUID()),
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE); // Unix unlinks it at once
     }
 
     /// Pieces may come in any order, and twice. What never comes is silent.

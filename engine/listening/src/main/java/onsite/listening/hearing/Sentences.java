@@ -12,8 +12,7 @@ final class Sentences {
     private static final Pattern ENDED = Pattern.compile("[.?!]$");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\d]");
     private static final Pattern NOISE = Pattern.compile("\\[[^]]*]|^\\([^)]*\\)$|\\*[^*]*\\*");
-    private static final Pattern STOCK =
-            Pattern.compile("(?i)(?:you|thank you|thanks for watching)[.!]?");
+    private static final Pattern STOCK = Pattern.compile("(?i)(?:you|thank you|thanks for watching)[.!]?");
     private static final Pattern LOOP = Pattern.compile("(\\b.{4,120}?)\\1{3,}");
     private static final long PAUSE_MAX = 1_500; // inside a sentence
     private static final int CHARACTERS_MAX = 200; // Whisper sometimes leaves out every period
@@ -40,10 +39,10 @@ final class Sentences {
                 return;
             }
             if (!ENDED.matcher(last.text()).find() && last.text().length() < CHARACTERS_MAX) {
-                var both =
-                        new Span(last.time().from(), Math.max(last.time().to(), piece.time().to()));
-                sentences.set(
-                        sentences.size() - 1, new Said(both, last.text() + " " + piece.text()));
+                var both = new Span(
+                        last.time().from(),
+                        Math.max(last.time().to(), piece.time().to()));
+                sentences.set(sentences.size() - 1, new Said(both, last.text() + " " + piece.text()));
                 return;
             }
         }
@@ -52,8 +51,9 @@ final class Sentences {
 
     /// Each sentence of a phrase gets a share of its voice, by the number of characters.
     private static List<Said> pieces(Said phrase, List<Span> voice) {
-        String text =
-                LOOP.matcher(NOISE.matcher(phrase.text()).replaceAll("")).replaceAll("$1").strip();
+        String text = LOOP.matcher(NOISE.matcher(phrase.text()).replaceAll(""))
+                .replaceAll("$1")
+                .strip();
         if (voice.isEmpty() || !WORD.matcher(text).find() || STOCK.matcher(text).matches()) {
             return List.of();
         }
@@ -62,10 +62,7 @@ final class Sentences {
         int before = 0;
         for (String sentence : BETWEEN.splitAsStream(text).toList()) {
             int after = Math.min(text.length(), before + sentence.length() + 1);
-            var time =
-                    new Span(
-                            at(voice, total * before / text.length()),
-                            at(voice, total * after / text.length()));
+            var time = new Span(at(voice, total * before / text.length()), at(voice, total * after / text.length()));
             pieces.add(new Said(trimmed(time, voice), sentence));
             before = after;
         }
@@ -86,7 +83,10 @@ final class Sentences {
 
     /// A moment of voice on the other side of a pause belongs to the sentence there.
     private static Span trimmed(Span time, List<Span> voice) {
-        List<Span> own = time.clip(voice).stream().filter(each -> each.length() > SPILL).toList();
-        return own.isEmpty() ? time : new Span(own.getFirst().from(), own.getLast().to());
+        List<Span> own =
+                time.clip(voice).stream().filter(each -> each.length() > SPILL).toList();
+        return own.isEmpty()
+                ? time
+                : new Span(own.getFirst().from(), own.getLast().to());
     }
 }

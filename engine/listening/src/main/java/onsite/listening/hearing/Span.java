@@ -9,8 +9,7 @@ import java.util.List;
 public record Span(long from, long to) {
     public Span {
         if (from < 0 || to < from) {
-            throw new IllegalArgumentException(
-                    "a stretch of time can't go from " + from + " to " + to);
+            throw new IllegalArgumentException("a stretch of time can't go from " + from + " to " + to);
         }
     }
 
@@ -53,7 +52,8 @@ public record Span(long from, long to) {
     /// Sorts spans, and joins those that are at most `gap` apart.
     public static List<Span> joined(Collection<Span> spans, long gap) {
         List<Span> joined = new ArrayList<>();
-        for (Span span : spans.stream().sorted(Comparator.comparingLong(Span::from)).toList()) {
+        for (Span span :
+                spans.stream().sorted(Comparator.comparingLong(Span::from)).toList()) {
             if (!joined.isEmpty() && span.from - joined.getLast().to <= gap) {
                 Span last = joined.removeLast();
                 joined.add(new Span(last.from, Math.max(last.to, span.to)));

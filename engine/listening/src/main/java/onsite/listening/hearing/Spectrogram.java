@@ -44,8 +44,7 @@ final class Spectrogram {
             }
             transform(frame, 0, 1, 0);
             for (int band = 0; band < BANDS; band++) {
-                mel[band * FRAMES + f] =
-                        (float) Math.log10(Math.max(ENERGY_MIN, energy(triangles[band])));
+                mel[band * FRAMES + f] = (float) Math.log10(Math.max(ENERGY_MIN, energy(triangles[band])));
             }
         }
         return scaled(mel);
@@ -115,8 +114,7 @@ final class Spectrogram {
             double high = corners[band + 2];
             for (int bin = 0; bin < BINS; bin++) {
                 double hertz = (double) bin * Recording.RATE / WINDOW;
-                double height =
-                        Math.min((hertz - low) / (middle - low), (high - hertz) / (high - middle));
+                double height = Math.min((hertz - low) / (middle - low), (high - hertz) / (high - middle));
                 triangles[band][bin] = (float) (Math.max(0, height) * 2 / (high - low));
             }
         }

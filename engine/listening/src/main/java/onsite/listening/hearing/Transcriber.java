@@ -34,11 +34,7 @@ final class Transcriber {
             while (!rest.isEmpty()) {
                 long next = listen(rest, phrases);
                 rest = new Span(next, passage.to()).clip(voice);
-                progress.accept(
-                        (int)
-                                (100
-                                        * Span.total(new Span(0, next).clip(voice))
-                                        / Span.total(voice)));
+                progress.accept((int) (100 * Span.total(new Span(0, next).clip(voice)) / Span.total(voice)));
             }
         }
         return new Speech(voice, Sentences.of(phrases, voice));
@@ -50,8 +46,11 @@ final class Transcriber {
     /// @return where to go on
     private long listen(List<Span> rest, List<Said> phrases) throws OrtException {
         long from = rest.getFirst().from();
-        long pause =
-                rest.stream().mapToLong(Span::to).filter(to -> to <= from + WINDOW).max().orElse(0);
+        long pause = rest.stream()
+                .mapToLong(Span::to)
+                .filter(to -> to <= from + WINDOW)
+                .max()
+                .orElse(0);
         long to = pause > 0 ? pause : from + WINDOW;
         List<Said> heard = whisper.listen(samples(from, to));
         // Without a pause, the last phrase is cut off, so listen to that one again.

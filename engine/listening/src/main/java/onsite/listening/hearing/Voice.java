@@ -59,15 +59,13 @@ final class Voice {
         List<Span> voice = new ArrayList<>(syllables);
         List<Span> shortTones = Span.joined(tones, 0);
         widened(syllables, NEAR_MILLIS).forEach(near -> voice.addAll(near.clip(shortTones)));
-        return new Span(0, recording.limit() / Recording.PER_MILLI)
-                .clip(widened(voice, MARGIN_MILLIS));
+        return new Span(0, recording.limit() / Recording.PER_MILLI).clip(widened(voice, MARGIN_MILLIS));
     }
 
     private static List<Span> widened(List<Span> spans, int millis) {
         return Span.joined(
                 spans.stream()
-                        .map(span ->
-                                new Span(Math.max(0, span.from() - millis), span.to() + millis))
+                        .map(span -> new Span(Math.max(0, span.from() - millis), span.to() + millis))
                         .toList(),
                 PAUSE_MILLIS);
     }

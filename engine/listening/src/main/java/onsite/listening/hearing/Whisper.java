@@ -50,23 +50,21 @@ final class Whisper implements AutoCloseable {
             options.setIntraOpNumThreads(1);
             options.setMemoryPatternOptimization(false);
             Path models = folder.resolve("onnx");
-            encoder =
-                    onnx.createSession(
-                            models.resolve("encoder_model_quantized.onnx").toString(), options);
-            decoder =
-                    onnx.createSession(
-                            models.resolve("decoder_model_merged_quantized.onnx").toString(),
-                            options);
+            encoder = onnx.createSession(
+                    models.resolve("encoder_model_quantized.onnx").toString(), options);
+            decoder = onnx.createSession(
+                    models.resolve("decoder_model_merged_quantized.onnx").toString(), options);
         }
-        layers = decoder.getInputNames().stream().filter(n -> n.endsWith("decoder.key")).count();
+        layers = decoder.getInputNames().stream()
+                .filter(n -> n.endsWith("decoder.key"))
+                .count();
         vocabulary = new Vocabulary(folder.resolve("vocab.json"));
-        never =
-                new ObjectMapper()
-                        .readTree(folder.resolve("generation_config.json").toFile())
-                        .path("suppress_tokens")
-                        .valueStream()
-                        .mapToInt(JsonNode::asInt)
-                        .toArray();
+        never = new ObjectMapper()
+                .readTree(folder.resolve("generation_config.json").toFile())
+                .path("suppress_tokens")
+                .valueStream()
+                .mapToInt(JsonNode::asInt)
+                .toArray();
     }
 
     /// @param samples from -1 to 1
@@ -76,9 +74,7 @@ final class Whisper implements AutoCloseable {
         var shape = new long[] {1, Spectrogram.BANDS, Spectrogram.FRAMES};
         try (var features = OnnxTensor.createTensor(onnx, mel, shape);
                 // The model also returns its attention, which is 200 MB.
-                var sound =
-                        encoder.run(
-                                Map.of("input_features", features), Set.of("last_hidden_state"))) {
+                var sound = encoder.run(Map.of("input_features", features), Set.of("last_hidden_state"))) {
             return phrases(decode((OnnxTensor) sound.get(0)), samples.length / Recording.PER_MILLI);
         }
     }
@@ -127,8 +123,7 @@ final class Whisper implements AutoCloseable {
         said.stream()
                 .filter(token -> token >= TIME_ZERO)
                 .reduce((a, b) -> b)
-                .ifPresent(latest ->
-                        forbid(logits, TIME_ZERO, time && size > 1 ? latest : latest + 1));
+                .ifPresent(latest -> forbid(logits, TIME_ZERO, time && size > 1 ? latest : latest + 1));
         if (sum(logits, TIME_ZERO, logits.length) > logits[best(logits, 0, TIME_ZERO)]) {
             forbid(logits, 0, TIME_ZERO);
         }
@@ -157,8 +152,7 @@ final class Whisper implements AutoCloseable {
     }
 
     private static void forbid(float[] logits, int from, int to) {
-        Arrays.fill(
-                logits, from, Math.max(from, Math.min(to, logits.length)), Float.NEGATIVE_INFINITY);
+        Arrays.fill(logits, from, Math.max(from, Math.min(to, logits.length)), Float.NEGATIVE_INFINITY);
     }
 
     private static int best(float[] logits, int from, int to) {
@@ -195,8 +189,7 @@ final class Whisper implements AutoCloseable {
         Memory(OnnxTensor sound) throws OrtException {
             this.sound = sound;
             for (int i = 0; i < layers; i++) {
-                for (String part :
-                        List.of("decoder.key", "decoder.value", "encoder.key", "encoder.value")) {
+                for (String part : List.of("decoder.key", "decoder.value", "encoder.key", "encoder.value")) {
                     outputs.add("present." + i + "." + part);
                 }
             }
@@ -212,9 +205,7 @@ final class Whisper implements AutoCloseable {
                     var useCache = OnnxTensor.createTensor(onnx, new boolean[] {!first})) {
                 for (String output : outputs) {
                     if (output.startsWith("present")) {
-                        inputs.put(
-                                output.replace("present", "past_key_values"),
-                                past.getOrDefault(output, nothing));
+                        inputs.put(output.replace("present", "past_key_values"), past.getOrDefault(output, nothing));
                     }
                 }
                 inputs.put("input_ids", ids);

@@ -58,9 +58,8 @@ public final class Embedder {
         onnx = Onnx.environment();
         try (var options = new OrtSession.SessionOptions()) {
             options.setIntraOpNumThreads(1); // candidates need the processor for their code
-            model =
-                    onnx.createSession(
-                            folder.resolve("onnx/model_quantized.onnx").toString(), options);
+            model = onnx.createSession(
+                    folder.resolve("onnx/model_quantized.onnx").toString(), options);
         }
     }
 
@@ -106,13 +105,12 @@ public final class Embedder {
     }
 
     private static <T> Map<String, T> recent(int most) {
-        return Collections.synchronizedMap(
-                new LinkedHashMap<>(most, 1, true) {
-                    @Override
-                    protected boolean removeEldestEntry(Map.Entry<String, T> eldest) {
-                        return super.size() > most;
-                    }
-                });
+        return Collections.synchronizedMap(new LinkedHashMap<>(most, 1, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, T> eldest) {
+                return super.size() > most;
+            }
+        });
     }
 
     /// The cosine of two vectors of length 1.
@@ -131,12 +129,10 @@ public final class Embedder {
         try (var ids = OnnxTensor.createTensor(onnx, new long[][] {tokens});
                 var mask = OnnxTensor.createTensor(onnx, new long[][] {all});
                 var types = OnnxTensor.createTensor(onnx, new long[][] {new long[tokens.length]});
-                var result =
-                        model.run(
-                                Map.of(
-                                        "input_ids", ids,
-                                        "attention_mask", mask,
-                                        "token_type_ids", types))) {
+                var result = model.run(Map.of(
+                        "input_ids", ids,
+                        "attention_mask", mask,
+                        "token_type_ids", types))) {
             return ((float[][][]) result.get(0).getValue())[0];
         } catch (OrtException e) {
             throw new IllegalStateException("The model for meaning failed.", e);

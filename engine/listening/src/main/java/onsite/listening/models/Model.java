@@ -18,8 +18,7 @@ public enum Model {
 
     /// @param repository the model's name on the hub
     /// @param path inside the repository, and inside the model's folder
-    public record File(
-            String repository, String revision, String path, long bytes, String sha256) {}
+    public record File(String repository, String revision, String path, long bytes, String sha256) {}
 
     public String id() {
         return name().toLowerCase(Locale.ROOT);
@@ -31,8 +30,7 @@ public enum Model {
                     .lines()
                     .map(line -> line.split(" ", -1))
                     .filter(line -> line[0].equals(id()))
-                    .map(line ->
-                            new File(line[1], line[2], line[3], Long.parseLong(line[4]), line[5]))
+                    .map(line -> new File(line[1], line[2], line[3], Long.parseLong(line[4]), line[5]))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -44,9 +44,8 @@ public final class Models {
 
     /// The model's folder, if all its files are there.
     public Optional<Path> find(Model model) {
-        boolean whole =
-                model.files().stream()
-                        .allMatch(file -> path(model, file).toFile().length() == file.bytes());
+        boolean whole = model.files().stream()
+                .allMatch(file -> path(model, file).toFile().length() == file.bytes());
         return whole ? Optional.of(folder.resolve(model.id())) : Optional.empty();
     }
 
@@ -109,8 +108,7 @@ public final class Models {
                 copy(file, in, out, progress);
             }
             if (!isIntact(part, file)) {
-                throw new ModelException(
-                        name(file) + " has the wrong checksum, so Onsite didn't install it.");
+                throw new ModelException(name(file) + " has the wrong checksum, so Onsite didn't install it.");
             }
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
@@ -119,8 +117,7 @@ public final class Models {
     }
 
     /// Stops as soon as there are too many bytes.
-    private static void copy(
-            Model.File file, InputStream in, OutputStream out, LongConsumer progress)
+    private static void copy(Model.File file, InputStream in, OutputStream out, LongConsumer progress)
             throws IOException, ModelException {
         byte[] buffer = new byte[BUFFER_BYTES];
         long copied = 0;
@@ -129,8 +126,7 @@ public final class Models {
             try {
                 length = in.read(buffer);
             } catch (IOException e) {
-                throw new ModelException(
-                        "The transfer of " + name(file) + " was interrupted, so try again.", e);
+                throw new ModelException("The transfer of " + name(file) + " was interrupted, so try again.", e);
             }
             if (length < 0) {
                 break;
@@ -151,15 +147,12 @@ public final class Models {
                 throw new ModelException("There's no folder at " + other + ".");
             }
             String repository = file.repository();
-            Path found =
-                    Stream.of(model.id(), repository, repository.replaceFirst(".*/", ""))
-                            .map(name -> other.resolve(name).resolve(file.path()))
-                            .filter(Files::isRegularFile)
-                            .findFirst()
-                            .orElseThrow(() ->
-                                    new ModelException(
-                                            "%s doesn't contain %s/%s."
-                                                    .formatted(other, model.id(), file.path())));
+            Path found = Stream.of(model.id(), repository, repository.replaceFirst(".*/", ""))
+                    .map(name -> other.resolve(name).resolve(file.path()))
+                    .filter(Files::isRegularFile)
+                    .findFirst()
+                    .orElseThrow(() ->
+                            new ModelException("%s doesn't contain %s/%s.".formatted(other, model.id(), file.path())));
             try {
                 return Files.newInputStream(found);
             } catch (IOException e) {
@@ -180,9 +173,7 @@ public final class Models {
         if (path.toFile().length() != file.bytes()) {
             return false;
         }
-        try (var in =
-                new DigestInputStream(
-                        Files.newInputStream(path), MessageDigest.getInstance("SHA-256"))) {
+        try (var in = new DigestInputStream(Files.newInputStream(path), MessageDigest.getInstance("SHA-256"))) {
             in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest()).equals(file.sha256());
         } catch (NoSuchAlgorithmException e) {

@@ -31,18 +31,11 @@ public final class Onnx {
         Linker linker = Linker.nativeLinker();
         int status;
         try (Arena arena = Arena.ofConfined()) {
-            MethodHandle setenv =
-                    linker.downcallHandle(
-                            linker.defaultLookup().findOrThrow("setenv"),
-                            FunctionDescriptor.of(
-                                    ValueLayout.JAVA_INT,
-                                    ValueLayout.ADDRESS,
-                                    ValueLayout.ADDRESS,
-                                    ValueLayout.JAVA_INT));
-            status =
-                    (int)
-                            setenv.invokeExact(
-                                    arena.allocateFrom(SWITCH), arena.allocateFrom("1"), 1);
+            MethodHandle setenv = linker.downcallHandle(
+                    linker.defaultLookup().findOrThrow("setenv"),
+                    FunctionDescriptor.of(
+                            ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS, ValueLayout.JAVA_INT));
+            status = (int) setenv.invokeExact(arena.allocateFrom(SWITCH), arena.allocateFrom("1"), 1);
         } catch (Throwable e) {
             throw new OrtException("Onsite can't switch off its telemetry (" + e + ").");
         }

@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
 final class WordPiece {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Mn}\\p{C}&&[^\\t\\n\\r]]");
     private static final String ALONE = "\\p{P}\\p{Punct}\\p{IsHan}";
-    private static final Pattern WORD =
-            Pattern.compile("[" + ALONE + "]|[^\\s\\p{Z}" + ALONE + "]+");
+    private static final Pattern WORD = Pattern.compile("[" + ALONE + "]|[^\\s\\p{Z}" + ALONE + "]+");
     private static final int LETTERS_MAX = 100;
 
     private final Map<String, Integer> pieces = new HashMap<>();

@@ -23,15 +23,14 @@ import onsite.listening.questions.TypedQuestion.Meant;
 
 /// Measures every [Clue] for one typed question.
 final class Clues {
-    private static final List<Pattern> FORMS =
-            Stream.of(
-                            "how (?:many|much|big|large|long)\\b|maximum|at most",
-                            "what (?:if|happens)|return (?:if|when|for)",
-                            "\\b(?:can|may|could|am) i\\b|allowed|\\bok(?:ay)? (?:to|if)",
-                            "\\breturn|do you (?:want|need)",
-                            "\\b(?:have|has|need) to\\b|\\bmust\\b")
-                    .map(Pattern::compile)
-                    .toList();
+    private static final List<Pattern> FORMS = Stream.of(
+                    "how (?:many|much|big|large|long)\\b|maximum|at most",
+                    "what (?:if|happens)|return (?:if|when|for)",
+                    "\\b(?:can|may|could|am) i\\b|allowed|\\bok(?:ay)? (?:to|if)",
+                    "\\breturn|do you (?:want|need)",
+                    "\\b(?:have|has|need) to\\b|\\bmust\\b")
+            .map(Pattern::compile)
+            .toList();
 
     /// Something that the interviewer could say.
     ///
@@ -39,23 +38,16 @@ final class Clues {
     /// @param says the sentences of the answer
     /// @param texts both
     /// @param meanings of all texts
-    private record Option(
-            int number,
-            List<String> ways,
-            List<String> says,
-            List<String> texts,
-            Set<String> meanings) {
+    private record Option(int number, List<String> ways, List<String> says, List<String> texts, Set<String> meanings) {
         static Option of(int number, Question question) {
             List<String> ways = TypedQuestion.ways(question).map(Quotes::plain).toList();
-            List<String> answer =
-                    Quotes.sentences(question.answer()).stream().map(Quotes::plain).toList();
-            List<String> says =
-                    Quotes.isQuote(number) || answer.isEmpty() ? ways.subList(0, 1) : answer;
+            List<String> answer = Quotes.sentences(question.answer()).stream()
+                    .map(Quotes::plain)
+                    .toList();
+            List<String> says = Quotes.isQuote(number) || answer.isEmpty() ? ways.subList(0, 1) : answer;
             List<String> texts = Stream.concat(ways.stream(), says.stream()).toList();
             Set<String> meanings =
-                    texts.stream()
-                            .flatMap(text -> Meanings.of(text).stream())
-                            .collect(Collectors.toSet());
+                    texts.stream().flatMap(text -> Meanings.of(text).stream()).collect(Collectors.toSet());
             return new Option(number, ways, says, texts, meanings);
         }
     }
@@ -76,16 +68,16 @@ final class Clues {
         this.embedder = embedder;
         this.intents = intents;
         new TreeMap<>(questions).forEach((number, each) -> options.add(Option.of(number, each)));
-        List<String> context = options.stream().flatMap(each -> each.texts().stream()).toList();
+        List<String> context =
+                options.stream().flatMap(each -> each.texts().stream()).toList();
         tidy = Tidy.of(typed, context, embedder::knows);
         vector = embedder.embed(tidy);
         subject = mean(context);
         intent = intents.chances(vector);
         meanings = Meanings.ofTyped(typed, context);
-        words =
-                embedder.words(tidy).stream()
-                        .filter(word -> !Meanings.of(word.text()).isEmpty())
-                        .toList();
+        words = embedder.words(tidy).stream()
+                .filter(word -> !Meanings.of(word.text()).isEmpty())
+                .toList();
         byWords = TypedQuestion.meant(typed, questions);
     }
 
@@ -110,8 +102,7 @@ final class Clues {
             case ASIDE -> Intents.aside(intent);
             case WORDS_SURE -> byWords.equals(new Meant(true, List.of(option.number()))) ? 1 : 0;
             case RARE_WORDS -> rareWords(option);
-            case SAME_WORDS ->
-                    best(option.ways(), way -> TypedQuestion.alike(meanings, Meanings.of(way)));
+            case SAME_WORDS -> best(option.ways(), way -> TypedQuestion.alike(meanings, Meanings.of(way)));
             case SAME_FORM -> best(option.ways(), way -> form(way).equals(form(tidy)) ? 1 : 0);
             case GIST -> Embedder.similarity(vector, Embedder.unit(mean(option.texts())));
             case PHRASING_DETAIL -> best(option.ways(), this::detail);
@@ -125,31 +116,24 @@ final class Clues {
             case OWN_WORDS -> ownWords(option);
             case LENGTH -> Math.log1p(words.size());
             case CONSTRAINTS_FOR_A_CASE ->
-                    option.number() == TypedQuestion.CONSTRAINTS && Wording.asksWhatToDo(tidy)
-                            ? 1
-                            : 0;
-            case QUOTE_FOR_A_RULE ->
-                    Quotes.isQuote(option.number()) && Wording.asksAboutARule(tidy) ? 1 : 0;
+                option.number() == TypedQuestion.CONSTRAINTS && Wording.asksWhatToDo(tidy) ? 1 : 0;
+            case QUOTE_FOR_A_RULE -> Quotes.isQuote(option.number()) && Wording.asksAboutARule(tidy) ? 1 : 0;
             case CONSTRAINTS_FOR_INPUT ->
-                    option.number() == TypedQuestion.CONSTRAINTS && Wording.asksWhatCanOccur(tidy)
-                            ? 1
-                            : 0;
+                option.number() == TypedQuestion.CONSTRAINTS && Wording.asksWhatCanOccur(tidy) ? 1 : 0;
             case SAME_PAIRS ->
-                    Math.log1p(
-                            (double)
-                                    Wording.pairs(tidy).stream()
-                                            .filter(
-                                                    Wording.pairs(String.join(" ", option.texts()))
-                                                            ::contains)
-                                            .count());
+                Math.log1p((double) Wording.pairs(tidy).stream()
+                        .filter(Wording.pairs(String.join(" ", option.texts()))::contains)
+                        .count());
         };
     }
 
     private double rareWords(Option option) {
         return meanings.stream()
                 .filter(option.meanings()::contains)
-                .mapToDouble(meaning ->
-                        1.0 / options.stream().filter(o -> o.meanings().contains(meaning)).count())
+                .mapToDouble(meaning -> 1.0
+                        / options.stream()
+                                .filter(o -> o.meanings().contains(meaning))
+                                .count())
                 .sum();
     }
 
@@ -182,7 +166,9 @@ final class Clues {
     private double[] closeness(List<String> texts) {
         List<Embedder.Word> theirs =
                 texts.stream().flatMap(text -> embedder.words(text).stream()).toList();
-        return words.stream().mapToDouble(word -> best(theirs, word::similarity)).toArray();
+        return words.stream()
+                .mapToDouble(word -> best(theirs, word::similarity))
+                .toArray();
     }
 
     private double ownWords(Option option) {

@@ -23,10 +23,8 @@ public final class Decision {
 
     private static final int CHOICES_MAX = 3;
 
-    private static final Pattern NEVER_EMPTY =
-            Pattern.compile("`[1-9] ≤ (?:\\w+\\.length|number of nodes) ≤");
-    private static final Pattern MAYBE_EMPTY =
-            Pattern.compile("`0 ≤ [^≤]*(?:length|number of nodes)");
+    private static final Pattern NEVER_EMPTY = Pattern.compile("`[1-9] ≤ (?:\\w+\\.length|number of nodes) ≤");
+    private static final Pattern MAYBE_EMPTY = Pattern.compile("`0 ≤ [^≤]*(?:length|number of nodes)");
     private static final Pattern DENIES =
             Pattern.compile("(?i)\\b(?:at least|never|always (?:has|is)|no|not|1 to)\\b|n't");
 
@@ -42,31 +40,27 @@ public final class Decision {
     private Decision() {}
 
     /// @param chances of the questions, by their numbers
-    public static Meant of(
-            String typed, Map<Integer, Question> questions, Map<Integer, Double> chances) {
+    public static Meant of(String typed, Map<Integer, Question> questions, Map<Integer, Double> chances) {
         List<Choice> choices = likeliest(questions, chances);
         if (choices.stream().mapToDouble(Choice::chance).sum() < WORTH_ASKING) {
             return new Meant(false, List.of());
         }
         List<Integer> numbers = choices.stream().map(Choice::number).toList();
-        boolean sure =
-                choices.getFirst().chance() >= SURE
-                        && !misleads(typed, numbers.getFirst(), questions);
+        boolean sure = choices.getFirst().chance() >= SURE && !misleads(typed, numbers.getFirst(), questions);
         return new Meant(sure, sure ? numbers.subList(0, 1) : numbers);
     }
 
     /// Sentences that get the same quote are one choice, under the likeliest of them.
-    private static List<Choice> likeliest(
-            Map<Integer, Question> questions, Map<Integer, Double> chances) {
-        Comparator<Choice> likeliestFirst = Comparator.comparingDouble(Choice::chance).reversed();
+    private static List<Choice> likeliest(Map<Integer, Question> questions, Map<Integer, Double> chances) {
+        Comparator<Choice> likeliestFirst =
+                Comparator.comparingDouble(Choice::chance).reversed();
         Map<String, Choice> byAnswer = new LinkedHashMap<>();
         chances.entrySet().stream()
                 .map(each -> new Choice(each.getKey(), each.getValue()))
                 .sorted(likeliestFirst)
                 .forEach(each -> {
                     Question question = Objects.requireNonNull(questions.get(each.number()));
-                    String key =
-                            Quotes.isQuote(each.number()) ? question.answer() : "#" + each.number();
+                    String key = Quotes.isQuote(each.number()) ? question.answer() : "#" + each.number();
                     byAnswer.merge(key, each, Choice::plus);
                 });
         return byAnswer.values().stream()
@@ -82,9 +76,7 @@ public final class Decision {
         if (number == TypedQuestion.CONSTRAINTS) {
             return Wording.asksWhatToDo(typed) && !Meanings.of(typed).contains("#empty");
         }
-        String all =
-                TypedQuestion.ways(question)
-                        .collect(Collectors.joining(" ", "", question.answer()));
+        String all = TypedQuestion.ways(question).collect(Collectors.joining(" ", "", question.answer()));
         if (!Wording.values(typed).stream().allMatch(Wording.bare(all)::contains)) {
             return true;
         }

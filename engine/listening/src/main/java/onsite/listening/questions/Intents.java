@@ -23,11 +23,10 @@ final class Intents {
     private static final double NONE = 0.45;
 
     private static final List<Map.Entry<String, String>> ALL = Lists.read("intents.txt");
-    private static final List<List<String>> EXAMPLES =
-            ALL.stream()
-                    .map(each ->
-                            Stream.of(each.getValue().split("\\|")).map(String::strip).toList())
-                    .toList();
+    private static final List<List<String>> EXAMPLES = ALL.stream()
+            .map(each ->
+                    Stream.of(each.getValue().split("\\|")).map(String::strip).toList())
+            .toList();
 
     /// By the place of their intent.
     private static final Map<Integer, Pattern> CUES = cues();
@@ -40,10 +39,9 @@ final class Intents {
 
     /// Takes about a second.
     Intents(Embedder embedder) {
-        vectors =
-                EXAMPLES.stream()
-                        .map(ways -> ways.stream().map(embedder::embed).toArray(float[][]::new))
-                        .toArray(float[][][]::new);
+        vectors = EXAMPLES.stream()
+                .map(ways -> ways.stream().map(embedder::embed).toArray(float[][]::new))
+                .toArray(float[][][]::new);
     }
 
     private static Map<Integer, Pattern> cues() {
@@ -54,9 +52,7 @@ final class Intents {
                 throw new IllegalStateException("intents.txt has no intent " + cue.getKey());
             }
             String words = cue.getValue().replaceAll("\\n +", "");
-            cues.put(
-                    names.indexOf(cue.getKey()),
-                    Pattern.compile("(?<!\\w)(?:" + words + ")(?!\\w)"));
+            cues.put(names.indexOf(cue.getKey()), Pattern.compile("(?<!\\w)(?:" + words + ")(?!\\w)"));
         }
         return cues;
     }

@@ -16,11 +16,10 @@ final class Lists {
 
     static List<Map.Entry<String, String>> read(String file) {
         try (InputStream in = Lists.class.getResourceAsStream(file)) {
-            String lines =
-                    new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-                            .lines()
-                            .filter(line -> !line.startsWith("#"))
-                            .collect(Collectors.joining("\n"));
+            String lines = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .collect(Collectors.joining("\n"));
             return Stream.of(lines.strip().split("\n+(?! )"))
                     .map(entry -> entry.split(":", 2))
                     .map(parts -> Map.entry(parts[0], parts[1].strip()))

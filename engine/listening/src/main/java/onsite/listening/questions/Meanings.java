@@ -16,15 +16,13 @@ import java.util.stream.Stream;
 ///
 /// `synonyms.txt` lists the groups of words that mean the same. Every other word means itself.
 final class Meanings {
-    private static final Pattern WORD =
-            Pattern.compile(
-                    "o\\(\\)|\\[\\[]]|\\[]|\"\"|''|>=|<=|==|<|>" // such as O(n), and empty values
-                            + "|(?<![\\w)\\]^]|[\\w)\\]] )-\\d+" // -1, but not k-1
-                            + "|\\p{L}+\\d?\\b|\\p{L}+|\\d+\\p{L}*");
+    private static final Pattern WORD = Pattern.compile(
+            "o\\(\\)|\\[\\[]]|\\[]|\"\"|''|>=|<=|==|<|>" // such as O(n), and empty values
+                    + "|(?<![\\w)\\]^]|[\\w)\\]] )-\\d+" // -1, but not k-1
+                    + "|\\p{L}+\\d?\\b|\\p{L}+|\\d+\\p{L}*");
     private static final Pattern IES = Pattern.compile("ies$");
     private static final Pattern PLURAL = Pattern.compile("(?<![sui])s$");
-    private static final Pattern VERB_ENDING =
-            Pattern.compile("(?<=..)(?:([^sl])\\1|(.))(?:ing|ed)$");
+    private static final Pattern VERB_ENDING = Pattern.compile("(?<=..)(?:([^sl])\\1|(.))(?:ing|ed)$");
     private static final Pattern SILENT_E = Pattern.compile("(?<=...)e$");
     private static final int CORRECTABLE = 4; // letters: short words have too many neighbors
 
@@ -65,11 +63,14 @@ final class Meanings {
     }
 
     private static List<String> words(String text) {
-        String plain =
-                text.toLowerCase(Locale.ROOT)
-                        .replaceAll("['’]s\\b|(?<=\\p{L})['’](?=\\p{L})", "")
-                        .replaceAll("\\bo\\([^)]*\\)", "o()");
-        return WORD.matcher(plain).results().map(MatchResult::group).map(Meanings::stem).toList();
+        String plain = text.toLowerCase(Locale.ROOT)
+                .replaceAll("['’]s\\b|(?<=\\p{L})['’](?=\\p{L})", "")
+                .replaceAll("\\bo\\([^)]*\\)", "o()");
+        return WORD.matcher(plain)
+                .results()
+                .map(MatchResult::group)
+                .map(Meanings::stem)
+                .toList();
     }
 
     /// Without its ending: "swaps", "swapped" and "swapping" become "swap".

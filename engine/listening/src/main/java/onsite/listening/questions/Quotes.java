@@ -16,12 +16,9 @@ public final class Quotes {
     private static final int FIRST_EXAMPLE = 3_000;
     private static final int PARAGRAPH_MAX = 320; // characters
 
-    private static final Pattern NOT_PROSE =
-            Pattern.compile("(?ms)^```.*?^```|^[#|][^\\n]*|!\\[[^]]*]\\([^)]*\\)");
-    private static final Pattern BETWEEN_PARAGRAPHS =
-            Pattern.compile("\\n\\s*\\n|(?:^|\\n) *(?:-|\\d+\\.) ");
-    private static final Pattern BETWEEN_SENTENCES =
-            Pattern.compile(BETWEEN_PARAGRAPHS + "|(?<=[.?!])\\s+(?=[A-Z`*])");
+    private static final Pattern NOT_PROSE = Pattern.compile("(?ms)^```.*?^```|^[#|][^\\n]*|!\\[[^]]*]\\([^)]*\\)");
+    private static final Pattern BETWEEN_PARAGRAPHS = Pattern.compile("\\n\\s*\\n|(?:^|\\n) *(?:-|\\d+\\.) ");
+    private static final Pattern BETWEEN_SENTENCES = Pattern.compile(BETWEEN_PARAGRAPHS + "|(?<=[.?!])\\s+(?=[A-Z`*])");
 
     private Quotes() {}
 
@@ -30,14 +27,13 @@ public final class Quotes {
     public static SortedMap<Integer, Question> of(String markdown) {
         var quotes = new TreeMap<Integer, Question>();
         for (String paragraph : BETWEEN_PARAGRAPHS.split(prose(markdown), -1)) {
-            List<String> sentences =
-                    sentences(paragraph).stream().filter(each -> !each.endsWith(":")).toList();
+            List<String> sentences = sentences(paragraph).stream()
+                    .filter(each -> !each.endsWith(":"))
+                    .toList();
             String whole = String.join(" ", sentences);
             for (String sentence : sentences) {
                 String said = whole.length() <= PARAGRAPH_MAX ? whole : sentence;
-                quotes.put(
-                        FIRST + quotes.size(),
-                        quote(sentence, "The statement says: “" + said + "”"));
+                quotes.put(FIRST + quotes.size(), quote(sentence, "The statement says: “" + said + "”"));
             }
         }
         return quotes;

@@ -33,19 +33,16 @@ public final class TypedQuestion {
 
     /// What a question is about if a candidate asks it about nearly every problem. The constraints
     /// answer it if no prepared question does: whatever they don't promise can happen.
-    private static final Set<String> BASIC =
-            Set.of("#size", "#range", "#empty", "#negative", "#duplicate", "#sorted");
+    private static final Set<String> BASIC = Set.of("#size", "#range", "#empty", "#negative", "#duplicate", "#sorted");
 
     /// What the constraints always tell.
     private static final Set<String> LIMITS = Set.of("#size", "#range", "#negative");
 
     /// "Is the array sorted?" asks the same as "Are the values sorted?" and "Is it sorted?".
-    private static final Set<String> INPUT =
-            Meanings.of("array, list, string, value, number, element, item, data");
+    private static final Set<String> INPUT = Meanings.of("array, list, string, value, number, element, item, data");
 
-    private static final Pattern LEANING =
-            Pattern.compile(
-                    "(?:Yes|No)[,.]|(?:Return|They|Any of them|Either is|That's|It does|It can|It is|There's exactly)\\b");
+    private static final Pattern LEANING = Pattern.compile(
+            "(?:Yes|No)[,.]|(?:Return|They|Any of them|Either is|That's|It does|It can|It is|There's exactly)\\b");
 
     /// What a candidate may mean.
     ///
@@ -67,8 +64,7 @@ public final class TypedQuestion {
 
         Prepared without(Set<String> meanings) {
             return new Prepared(
-                    phrasings.stream().map(each -> minus(each, meanings)).toList(),
-                    minus(all, meanings));
+                    phrasings.stream().map(each -> minus(each, meanings)).toList(), minus(all, meanings));
         }
     }
 
@@ -78,10 +74,9 @@ public final class TypedQuestion {
     public static Meant meant(String typed, Map<Integer, Question> all) {
         Map<Integer, Question> questions = new HashMap<>(all);
         questions.keySet().removeIf(Quotes::isQuote);
-        List<String> context =
-                questions.values().stream()
-                        .flatMap(q -> Stream.concat(ways(q), Stream.of(q.answer())))
-                        .toList();
+        List<String> context = questions.values().stream()
+                .flatMap(q -> Stream.concat(ways(q), Stream.of(q.answer())))
+                .toList();
         Set<String> meanings = Meanings.ofTyped(typed, context);
         Map<Integer, Prepared> prepared = prepared(questions);
         Optional<Integer> basic = basic(meanings, prepared);
@@ -94,29 +89,26 @@ public final class TypedQuestion {
             boolean constraints = number == CONSTRAINTS;
             weights.put(number, Math.exp(constraints ? points + LESS_PRECISE : points));
         });
-        double total = Math.exp(NONE) + weights.values().stream().mapToDouble(w -> w).sum();
-        List<Map.Entry<Integer, Double>> likeliest =
-                weights.entrySet().stream()
-                        .filter(entry -> entry.getValue() >= PLAUSIBLE * total)
-                        .sorted(Map.Entry.<Integer, Double>comparingByValue().reversed())
-                        .limit(2)
-                        .toList();
+        double total =
+                Math.exp(NONE) + weights.values().stream().mapToDouble(w -> w).sum();
+        List<Map.Entry<Integer, Double>> likeliest = weights.entrySet().stream()
+                .filter(entry -> entry.getValue() >= PLAUSIBLE * total)
+                .sorted(Map.Entry.<Integer, Double>comparingByValue().reversed())
+                .limit(2)
+                .toList();
         boolean sure = !likeliest.isEmpty() && likeliest.getFirst().getValue() >= SURE * total;
         return new Meant(
-                sure, likeliest.stream().limit(sure ? 1 : 2).map(Map.Entry::getKey).toList());
+                sure,
+                likeliest.stream().limit(sure ? 1 : 2).map(Map.Entry::getKey).toList());
     }
 
     /// The answer to a typed question. It names the question that it was written for if it only
     /// makes sense after that one, such as "Return true", or if much of the typed one is new.
     public static String answer(String typed, int number, Question question) {
         Set<String> meanings = Meanings.of(typed);
-        boolean unclear =
-                LEANING.matcher(question.answer()).lookingAt()
-                        || 2 * minus(meanings, Prepared.of(question).all()).size()
-                                > meanings.size();
-        return number >= CONSTRAINTS
-                        || !unclear
-                        || meanings.equals(Meanings.of(question.question()))
+        boolean unclear = LEANING.matcher(question.answer()).lookingAt()
+                || 2 * minus(meanings, Prepared.of(question).all()).size() > meanings.size();
+        return number >= CONSTRAINTS || !unclear || meanings.equals(Meanings.of(question.question()))
                 ? question.answer()
                 : "I take that as “" + question.question() + "” " + question.answer();
     }
@@ -127,19 +119,15 @@ public final class TypedQuestion {
         if (about.size() != 1 || !BASIC.containsAll(about)) {
             return Optional.empty();
         }
-        List<Integer> related =
-                prepared.keySet().stream()
-                        .filter(number -> number != CONSTRAINTS)
-                        .filter(number ->
-                                Objects.requireNonNull(prepared.get(number)).phrasings().stream()
-                                        .anyMatch(each -> each.containsAll(about)))
-                        .toList();
-        List<Integer> same =
-                related.stream()
-                        .filter(number ->
-                                Objects.requireNonNull(prepared.get(number)).phrasings().stream()
-                                        .anyMatch(each -> minus(each, INPUT).equals(about)))
-                        .toList();
+        List<Integer> related = prepared.keySet().stream()
+                .filter(number -> number != CONSTRAINTS)
+                .filter(number -> Objects.requireNonNull(prepared.get(number)).phrasings().stream()
+                        .anyMatch(each -> each.containsAll(about)))
+                .toList();
+        List<Integer> same = related.stream()
+                .filter(number -> Objects.requireNonNull(prepared.get(number)).phrasings().stream()
+                        .anyMatch(each -> minus(each, INPUT).equals(about)))
+                .toList();
         // "How large can the array get?" isn't "How large can the target get?"
         boolean another = same.isEmpty() && LIMITS.containsAll(about) && !about.equals(meanings);
         if (related.isEmpty() || another) {
@@ -153,11 +141,10 @@ public final class TypedQuestion {
         questions.forEach((number, question) -> prepared.put(number, Prepared.of(question)));
         Prepared constraints = prepared.remove(CONSTRAINTS);
         if (constraints != null) {
-            Set<String> asked =
-                    prepared.values().stream()
-                            .flatMap(question -> question.phrasings().stream())
-                            .flatMap(Set::stream)
-                            .collect(Collectors.toSet());
+            Set<String> asked = prepared.values().stream()
+                    .flatMap(question -> question.phrasings().stream())
+                    .flatMap(Set::stream)
+                    .collect(Collectors.toSet());
             prepared.put(CONSTRAINTS, constraints.without(asked));
         }
         return prepared;
@@ -167,14 +154,14 @@ public final class TypedQuestion {
         double shared = 0;
         for (String meaning : typed) {
             if (question.all().contains(meaning)) {
-                shared += 1.0 / all.stream().filter(q -> q.all().contains(meaning)).count();
+                shared += 1.0
+                        / all.stream().filter(q -> q.all().contains(meaning)).count();
             }
         }
-        double alike =
-                question.phrasings().stream()
-                        .mapToDouble(phrasing -> alike(typed, phrasing))
-                        .max()
-                        .orElse(0);
+        double alike = question.phrasings().stream()
+                .mapToDouble(phrasing -> alike(typed, phrasing))
+                .max()
+                .orElse(0);
         return SHARED * shared + ALIKE * alike;
     }
 

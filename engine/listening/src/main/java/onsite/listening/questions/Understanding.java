@@ -27,9 +27,7 @@ public final class Understanding {
 
     /// Loads the model in the background, so that the first question needn't wait two seconds.
     public void prepare() {
-        if (!prepared.get()
-                && models.find(Model.MEANING).isPresent()
-                && !prepared.getAndSet(true)) {
+        if (!prepared.get() && models.find(Model.MEANING).isPresent() && !prepared.getAndSet(true)) {
             Thread.ofPlatform()
                     .daemon()
                     .name("preparing-meaning")
@@ -46,8 +44,7 @@ public final class Understanding {
 
     /// What speaks for each question, by its number. Empty without the model, or without anything
     /// to compare.
-    public Optional<Map<Integer, Map<Clue, Double>>> clues(
-            String typed, Map<Integer, Question> questions) {
+    public Optional<Map<Integer, Map<Clue, Double>>> clues(String typed, Map<Integer, Question> questions) {
         return models.embedder()
                 .filter(_ -> !questions.isEmpty() && typed.chars().anyMatch(Character::isLetter))
                 .map(embedder -> new Clues(embedder, intents(embedder), typed, questions).all());

@@ -9,13 +9,8 @@ import java.util.stream.Collectors;
 /// An option's points are the weighted sum of its clues, and it's as likely as e^points. "None of
 /// these" has 0 points. This is a conditional logit model (McFadden, 1974).
 public record Weights(Map<Clue, Double> byClue) {
-    static final Weights FITTED =
-            new Weights(
-                    Lists.read("weights.txt").stream()
-                            .collect(
-                                    Collectors.toMap(
-                                            line -> Clue.valueOf(line.getKey()),
-                                            line -> Double.valueOf(line.getValue()))));
+    static final Weights FITTED = new Weights(Lists.read("weights.txt").stream()
+            .collect(Collectors.toMap(line -> Clue.valueOf(line.getKey()), line -> Double.valueOf(line.getValue()))));
 
     public Weights {
         byClue = Map.copyOf(byClue);
@@ -25,7 +20,8 @@ public record Weights(Map<Clue, Double> byClue) {
     public Map<Integer, Double> chances(Map<Integer, Map<Clue, Double>> clues) {
         Map<Integer, Double> chances = new HashMap<>();
         clues.forEach((number, each) -> chances.put(number, Math.exp(points(each))));
-        double total = 1 + chances.values().stream().mapToDouble(weight -> weight).sum();
+        double total =
+                1 + chances.values().stream().mapToDouble(weight -> weight).sum();
         chances.replaceAll((_, weight) -> weight / total);
         return chances;
     }

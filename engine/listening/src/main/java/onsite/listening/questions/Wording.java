@@ -13,24 +13,19 @@ final class Wording {
     private static final Pattern WHAT_TO_DO =
             Pattern.compile("(?i)\\bwhat (?:if|happens)\\b|\\breturn\\b|^(?:if|when)\\b");
     private static final Pattern RULE =
-            Pattern.compile(
-                    "(?i)\\b(?:return|mean|counts?|confirm|or|if|happens)\\b|\\b(?:right|correct)\\W*$");
+            Pattern.compile("(?i)\\b(?:return|mean|counts?|confirm|or|if|happens)\\b|\\b(?:right|correct)\\W*$");
 
     /// A list, a string in quotation marks, a row of brackets, or a row of numbers.
-    private static final Pattern VALUE =
-            Pattern.compile(
-                    "(?<!\\w)\\[[^]]*\\w[^]]*]|\"[^\"]+\"|(?<!\\w)'[^' ]+'(?!\\w)"
-                            + "|(?<!\\S)(?!\\[+]+(?![()\\[\\]{}]))[()\\[\\]{}*]{2,}"
-                            + "|-?\\d+(?:(?:, ?|->)-?\\d{1,2}\\b)+");
+    private static final Pattern VALUE = Pattern.compile("(?<!\\w)\\[[^]]*\\w[^]]*]|\"[^\"]+\"|(?<!\\w)'[^' ]+'(?!\\w)"
+            + "|(?<!\\S)(?!\\[+]+(?![()\\[\\]{}]))[()\\[\\]{}*]{2,}"
+            + "|-?\\d+(?:(?:, ?|->)-?\\d{1,2}\\b)+");
 
-    private static final Pattern CAN_BE_EMPTY =
-            Pattern.compile(
-                    "(?i)\\b(?:can|could|may|might)\\b.* be (?:empty|null)|\\bempty\\b.*\\b(?:possible|allowed)");
+    private static final Pattern CAN_BE_EMPTY = Pattern.compile(
+            "(?i)\\b(?:can|could|may|might)\\b.* be (?:empty|null)|\\bempty\\b.*\\b(?:possible|allowed)");
 
-    private static final Pattern CAN_OCCUR =
-            Pattern.compile(
-                    "(?i)\\b(?:can|could|may|might|will|would) (?!i\\b|we\\b|you\\b)|\\b(?:i|we) (?:get|assume)\\b"
-                            + "|\\b(?:always|guaranteed?|invalid|possible|ever)\\b");
+    private static final Pattern CAN_OCCUR = Pattern.compile(
+            "(?i)\\b(?:can|could|may|might|will|would) (?!i\\b|we\\b|you\\b)|\\b(?:i|we) (?:get|assume)\\b"
+                    + "|\\b(?:always|guaranteed?|invalid|possible|ever)\\b");
     private static final Pattern SIZE = Pattern.compile("(?i)\\bhow (?:many|large|big|long)\\b");
 
     private Wording() {}
@@ -57,7 +52,11 @@ final class Wording {
 
     /// The inputs that it spells out, without spaces and quotation marks.
     static List<String> values(String text) {
-        return VALUE.matcher(text).results().map(MatchResult::group).map(Wording::bare).toList();
+        return VALUE.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .map(Wording::bare)
+                .toList();
     }
 
     static String bare(String text) {

@@ -20,20 +20,18 @@ class SentencesTest {
 
     @Test
     void phrasesThatEndInMidSentenceAreJoined() {
-        var phrases =
-                List.of(said(0, 2_000, "I would use a hash"), said(2_000, 4_000, "map for that."));
+        var phrases = List.of(said(0, 2_000, "I would use a hash"), said(2_000, 4_000, "map for that."));
         assertThat(Sentences.of(phrases, List.of(new Span(0, 4_000))))
                 .containsExactly(said(0, 4_000, "I would use a hash map for that."));
     }
 
     @Test
     void whatWhisperAddsIsLeftOut() {
-        var phrases =
-                List.of(
-                        said(0, 1_000, "[typing]"),
-                        said(1_000, 2_000, "Thank you."),
-                        said(2_000, 9_000, "So " + "I look at the ".repeat(9) + "end."),
-                        said(20_000, 22_000, "Nobody spoke here."));
+        var phrases = List.of(
+                said(0, 1_000, "[typing]"),
+                said(1_000, 2_000, "Thank you."),
+                said(2_000, 9_000, "So " + "I look at the ".repeat(9) + "end."),
+                said(20_000, 22_000, "Nobody spoke here."));
         assertThat(Sentences.of(phrases, List.of(new Span(0, 9_000))))
                 .extracting(Said::text)
                 .containsExactly("So I look at the end.");

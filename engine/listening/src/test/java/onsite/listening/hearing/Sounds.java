@@ -22,8 +22,7 @@ final class Sounds {
     /// @param wave gets the seconds since it began
     private Sounds add(double from, double seconds, DoubleUnaryOperator wave) {
         for (int i = 0; i < seconds * Recording.RATE; i++) {
-            samples[(int) (from * Recording.RATE) + i] +=
-                    wave.applyAsDouble((double) i / Recording.RATE);
+            samples[(int) (from * Recording.RATE) + i] += wave.applyAsDouble((double) i / Recording.RATE);
         }
         return this;
     }
@@ -34,9 +33,7 @@ final class Sounds {
 
     Sounds fanAndHum() {
         return add(
-                0,
-                (double) samples.length / Recording.RATE,
-                t -> 0.01 * random.nextGaussian() + 0.01 * tone(100, t));
+                0, (double) samples.length / Recording.RATE, t -> 0.01 * random.nextGaussian() + 0.01 * tone(100, t));
     }
 
     /// Each key clicks, and rings for a moment at a pitch that a voice could have.
@@ -46,37 +43,32 @@ final class Sounds {
             add(
                     millis / 1000.0,
                     0.06,
-                    t ->
-                            0.15
-                                    * (random.nextGaussian() * Math.exp(-400 * t)
-                                            + tone(hertz, t) * Math.exp(-90 * t)));
+                    t -> 0.15 * (random.nextGaussian() * Math.exp(-400 * t) + tone(hertz, t) * Math.exp(-90 * t)));
         }
         return this;
     }
 
     Sounds vowel(int from, int seconds) {
-        return add(
-                from, seconds, t -> 0.1 * tone(130, t) + 0.06 * tone(260, t) + 0.04 * tone(650, t));
+        return add(from, seconds, t -> 0.1 * tone(130, t) + 0.06 * tone(260, t) + 0.04 * tone(650, t));
     }
 
     /// With a voice of ffmpeg's.
     Sounds saying(int from, String words) throws IOException, InterruptedException {
-        Process ffmpeg =
-                new ProcessBuilder(
-                                "ffmpeg",
-                                "-v",
-                                "error",
-                                "-f",
-                                "lavfi",
-                                "-i",
-                                "flite=voice=slt:text=" + words,
-                                "-ar",
-                                "16000",
-                                "-f",
-                                "s16le",
-                                "-")
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        Process ffmpeg = new ProcessBuilder(
+                        "ffmpeg",
+                        "-v",
+                        "error",
+                        "-f",
+                        "lavfi",
+                        "-i",
+                        "flite=voice=slt:text=" + words,
+                        "-ar",
+                        "16000",
+                        "-f",
+                        "s16le",
+                        "-")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try (InputStream in = ffmpeg.getInputStream()) {
             ShortBuffer voice = shorts(in.readAllBytes());
             assertThat(ffmpeg.waitFor()).as("ffmpeg with flite").isZero();

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class ModelsTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Models installed() throws ModelException {
         var models = new Models(folder);
@@ -42,23 +43,20 @@ class ModelsTest {
 
     @Test
     void aWrongShortOrInterruptedFileIsNotInstalled() throws IOException {
-        assertRefused(
-                (_, file) -> new ByteArrayInputStream(new byte[(int) file.bytes()]),
-                "has the wrong checksum");
+        assertRefused((_, file) -> new ByteArrayInputStream(new byte[(int) file.bytes()]), "has the wrong checksum");
         assertRefused((_, _) -> new ByteArrayInputStream(new byte[10]), "is incomplete");
         assertRefused(
-                (_, _) ->
-                        new InputStream() {
-                            @Override
-                            public int read() throws IOException {
-                                throw new IOException("reset");
-                            }
+                (_, _) -> new InputStream() {
+                    @Override
+                    public int read() throws IOException {
+                        throw new IOException("reset");
+                    }
 
-                            @Override
-                            public int read(byte[] bytes, int from, int length) throws IOException {
-                                return read();
-                            }
-                        },
+                    @Override
+                    public int read(byte[] bytes, int from, int length) throws IOException {
+                        return read();
+                    }
+                },
                 "was interrupted");
         assertRefused(Models.from(folder), "doesn't contain meaning/onnx/model_quantized.onnx");
         assertRefused(Models.from(folder.resolve("nowhere")), "There's no folder at");
@@ -123,10 +121,8 @@ class ModelsTest {
             Onnx.environment();
 
             var value =
-                    (MemorySegment)
-                            linker.downcallHandle(
-                                            linker.defaultLookup().findOrThrow("getenv"), getenv)
-                                    .invoke(name);
+                    (MemorySegment) linker.downcallHandle(linker.defaultLookup().findOrThrow("getenv"), getenv)
+                            .invoke(name);
             assertThat(value).isNotEqualTo(MemorySegment.NULL);
             assertThat(value.reinterpret(2).getString(0)).isEqualTo("1");
         }

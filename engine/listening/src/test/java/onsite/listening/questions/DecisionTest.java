@@ -15,17 +15,10 @@ class DecisionTest {
     private static final Question EMPTY =
             new Question("Is an empty string valid?", "Return true.", List.of("What about [1,2]?"));
     private static final Map<Integer, Question> QUESTIONS =
-            Map.of(
-                    0,
-                    EMPTY,
-                    TypedQuestion.CONSTRAINTS,
-                    new Question("Limits?", "- `1 ≤ text.length ≤ 9`", List.of()));
+            Map.of(0, EMPTY, TypedQuestion.CONSTRAINTS, new Question("Limits?", "- `1 ≤ text.length ≤ 9`", List.of()));
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     Is nothing at all valid?       | 0    | true
                     Is [1, 2] valid?               | 0    | true
                     Is O(n) fine for 100,000?      | 0    | true
@@ -38,16 +31,17 @@ class DecisionTest {
                     What if they are all negative? | 1000 | false
                     """)
     void aLikelyAnswerIsOnlyOfferedIfItCouldMislead(String typed, int likely, boolean sure) {
-        assertThat(Decision.of(typed, QUESTIONS, Map.of(likely, 0.99)))
-                .isEqualTo(new Meant(sure, List.of(likely)));
+        assertThat(Decision.of(typed, QUESTIONS, Map.of(likely, 0.99))).isEqualTo(new Meant(sure, List.of(likely)));
     }
 
     @Test
     void anyOfThemIsNoAnswerToThisOrThat() {
         var questions = Map.of(0, new Question("Which copy do I keep?", "Any of them.", List.of()));
 
-        assertThat(Decision.of("Keep one or none?", questions, Map.of(0, 0.99)).sure()).isFalse();
-        assertThat(Decision.of("Keep which one?", questions, Map.of(0, 0.99)).sure()).isTrue();
+        assertThat(Decision.of("Keep one or none?", questions, Map.of(0, 0.99)).sure())
+                .isFalse();
+        assertThat(Decision.of("Keep which one?", questions, Map.of(0, 0.99)).sure())
+                .isTrue();
     }
 
     @Test
@@ -63,8 +57,7 @@ class DecisionTest {
 
     @Test
     void anExampleIsQuotedIfItHasAnExplanation() {
-        var examples =
-                List.of(new Example("n = 2", "2", ""), new Example("n = 1", "1", "It's alone."));
+        var examples = List.of(new Example("n = 2", "2", ""), new Example("n = 1", "1", "It's alone."));
 
         assertThat(Quotes.of(examples).values())
                 .extracting(Question::answer)
@@ -75,7 +68,6 @@ class DecisionTest {
     void anAnswerThatLeansOnItsQuestionNamesIt() {
         assertThat(TypedQuestion.answer("Are only stars valid?", 0, EMPTY))
                 .isEqualTo("I take that as “Is an empty string valid?” Return true.");
-        assertThat(TypedQuestion.answer("is the empty string valid", 0, EMPTY))
-                .isEqualTo("Return true.");
+        assertThat(TypedQuestion.answer("is the empty string valid", 0, EMPTY)).isEqualTo("Return true.");
     }
 }

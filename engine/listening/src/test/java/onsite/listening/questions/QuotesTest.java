@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 class QuotesTest {
     @Test
     void onlyWholeSentencesOfProseAreQuoted() {
-        String statement =
-                """
+        String statement = """
                 Return `a[i]`, or *every* one. Empty cells contain a `.`.
                 Write this class:
 
@@ -26,19 +25,15 @@ class QuotesTest {
 
         assertThat(Quotes.of(statement).values())
                 .extracting(Question::question)
-                .containsExactly(
-                        "“Return a[i], or every one.”",
-                        "“Empty cells contain a ..”",
-                        "“add() adds a value.”");
+                .containsExactly("“Return a[i], or every one.”", "“Empty cells contain a ..”", "“add() adds a value.”");
     }
 
     @Test
     void theModelGetsAQuestionWithoutRunUpShorthandOrTypos() {
-        assertThat(
-                        Tidy.of(
-                                "OK so, just to confirm: any dupes in the intervlas",
-                                List.of("Merge the intervals."),
-                                _ -> false))
+        assertThat(Tidy.of(
+                        "OK so, just to confirm: any dupes in the intervlas",
+                        List.of("Merge the intervals."),
+                        _ -> false))
                 .isEqualTo("any duplicates in the intervals?");
     }
 }

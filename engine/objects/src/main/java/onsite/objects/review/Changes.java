@@ -20,32 +20,31 @@ import org.jspecify.annotations.Nullable;
 final class Changes extends TreeScanner<@Nullable Void, @Nullable Void> {
     private static final String WITHIN = "…";
     private static final Set<String> LOOKUPS = Set.of("get", "getOrDefault", "computeIfAbsent");
-    private static final Set<String> CALLS =
-            Set.of(
-                    "add",
-                    "addAll",
-                    "addFirst",
-                    "addLast",
-                    "clear",
-                    "computeIfAbsent",
-                    "merge",
-                    "offer",
-                    "poll",
-                    "pollFirst",
-                    "pollLast",
-                    "pop",
-                    "push",
-                    "put",
-                    "putAll",
-                    "putIfAbsent",
-                    "remove",
-                    "removeAll",
-                    "removeFirst",
-                    "removeIf",
-                    "removeLast",
-                    "retainAll",
-                    "set",
-                    "sort");
+    private static final Set<String> CALLS = Set.of(
+            "add",
+            "addAll",
+            "addFirst",
+            "addLast",
+            "clear",
+            "computeIfAbsent",
+            "merge",
+            "offer",
+            "poll",
+            "pollFirst",
+            "pollLast",
+            "pop",
+            "push",
+            "put",
+            "putAll",
+            "putIfAbsent",
+            "remove",
+            "removeAll",
+            "removeFirst",
+            "removeIf",
+            "removeLast",
+            "retainAll",
+            "set",
+            "sort");
 
     private final Set<String> locals;
     private final Set<String> assigned = new HashSet<>();
@@ -88,16 +87,16 @@ final class Changes extends TreeScanner<@Nullable Void, @Nullable Void> {
     /// Returns `hands` for `this.hands`, and `hands…` for `hands.get(player)`.
     static Optional<String> field(ExpressionTree tree, Set<String> locals) {
         return switch (tree) {
-            case IdentifierTree field ->
-                    Optional.of(field.getName().toString()).filter(name -> !locals.contains(name));
-            case MemberSelectTree field when field.getExpression().toString().equals("this") ->
-                    Optional.of(field.getIdentifier().toString());
+            case IdentifierTree field -> Optional.of(field.getName().toString()).filter(name -> !locals.contains(name));
+            case MemberSelectTree field
+            when field.getExpression().toString().equals("this") ->
+                Optional.of(field.getIdentifier().toString());
             case MethodInvocationTree call
-                    when call.getMethodSelect() instanceof MemberSelectTree method
-                            && LOOKUPS.contains(method.getIdentifier().toString()) ->
-                    field(method.getExpression(), locals)
-                            .filter(name -> !name.endsWith(WITHIN))
-                            .map(name -> name + WITHIN);
+            when call.getMethodSelect() instanceof MemberSelectTree method
+                    && LOOKUPS.contains(method.getIdentifier().toString()) ->
+                field(method.getExpression(), locals)
+                        .filter(name -> !name.endsWith(WITHIN))
+                        .map(name -> name + WITHIN);
             default -> Optional.empty();
         };
     }
@@ -113,8 +112,7 @@ final class Changes extends TreeScanner<@Nullable Void, @Nullable Void> {
     }
 
     @Override
-    public @Nullable Void visitCompoundAssignment(
-            CompoundAssignmentTree tree, @Nullable Void nothing) {
+    public @Nullable Void visitCompoundAssignment(CompoundAssignmentTree tree, @Nullable Void nothing) {
         assigned(tree.getVariable());
         return super.visitCompoundAssignment(tree, null);
     }
@@ -123,7 +121,7 @@ final class Changes extends TreeScanner<@Nullable Void, @Nullable Void> {
     public @Nullable Void visitUnary(UnaryTree tree, @Nullable Void nothing) {
         switch (tree.getKind()) {
             case POSTFIX_INCREMENT, POSTFIX_DECREMENT, PREFIX_INCREMENT, PREFIX_DECREMENT ->
-                    assigned(tree.getExpression());
+                assigned(tree.getExpression());
             default -> {}
         }
         return super.visitUnary(tree, null);

@@ -35,19 +35,13 @@ final class ConcreteTypes implements Rule {
         return findings;
     }
 
-    private static Finding finding(
-            Program program, SourceType user, VariableTree field, SourceType wanted) {
+    private static Finding finding(Program program, SourceType user, VariableTree field, SourceType wanted) {
         return program.finding(
                 user,
                 field,
                 Principle.DEPENDENCY_INVERSION,
                 "%s calls only what %s promises, but depends on %s. Declare %s as %s."
-                        .formatted(
-                                user.name(),
-                                wanted.name(),
-                                field.getType(),
-                                field.getName(),
-                                wanted.name()));
+                        .formatted(user.name(), wanted.name(), field.getType(), field.getName(), wanted.name()));
     }
 
     private static Optional<SourceType> abstraction(
@@ -59,14 +53,11 @@ final class ConcreteTypes implements Rule {
                 .filter(SourceType::isInterface)
                 .filter(each -> !each.name().equals(user.name()))
                 .filter(each -> {
-                    Set<String> promised =
-                            each.methods().stream()
-                                    .map(MethodTree::getName)
-                                    .map(Object::toString)
-                                    .collect(Collectors.toSet());
-                    return !uses.called.isEmpty()
-                            && !uses.isPassedOn()
-                            && promised.containsAll(uses.called);
+                    Set<String> promised = each.methods().stream()
+                            .map(MethodTree::getName)
+                            .map(Object::toString)
+                            .collect(Collectors.toSet());
+                    return !uses.called.isEmpty() && !uses.isPassedOn() && promised.containsAll(uses.called);
                 })
                 .findFirst();
     }
@@ -100,8 +91,7 @@ final class ConcreteTypes implements Rule {
         }
 
         @Override
-        public @Nullable Void visitMemberReference(
-                MemberReferenceTree tree, @Nullable Void nothing) {
+        public @Nullable Void visitMemberReference(MemberReferenceTree tree, @Nullable Void nothing) {
             if (tree.getQualifierExpression().toString().equals(field)) {
                 called.add(tree.getName().toString());
                 calls++;

@@ -29,13 +29,11 @@ final class DataClasses implements Rule {
             if (type.isClass()
                     && type.fields().size() >= FIELDS_MIN
                     && type.methods().stream().allMatch(DataClasses::isAccessor)) {
-                Set<String> setters =
-                        type.methods().stream()
-                                .filter(DataClasses::isSetter)
-                                .map(method -> method.getName().toString())
-                                .collect(Collectors.toSet());
-                changer(program, type, setters)
-                        .ifPresent(other -> findings.add(finding(program, type, other)));
+                Set<String> setters = type.methods().stream()
+                        .filter(DataClasses::isSetter)
+                        .map(method -> method.getName().toString())
+                        .collect(Collectors.toSet());
+                changer(program, type, setters).ifPresent(other -> findings.add(finding(program, type, other)));
             }
         }
         return findings;
@@ -81,8 +79,7 @@ final class DataClasses implements Rule {
 
     /// Another class that calls a setter. Empty if a second type has a method of that name.
     @SuppressWarnings("ReferenceEquality") // each type is read once
-    private static Optional<SourceType> changer(
-            Program program, SourceType type, Set<String> setters) {
+    private static Optional<SourceType> changer(Program program, SourceType type, Set<String> setters) {
         var unique = new HashSet<>(setters);
         program.own().stream()
                 .filter(other -> other != type)
@@ -98,8 +95,7 @@ final class DataClasses implements Rule {
         var calls = new HashSet<String>();
         new TreeScanner<@Nullable Void, @Nullable Void>() {
             @Override
-            public @Nullable Void visitMethodInvocation(
-                    MethodInvocationTree tree, @Nullable Void nothing) {
+            public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void nothing) {
                 if (tree.getMethodSelect() instanceof MemberSelectTree method) {
                     calls.add(method.getIdentifier().toString());
                 }

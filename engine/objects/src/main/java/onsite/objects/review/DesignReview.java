@@ -17,21 +17,19 @@ public final class DesignReview {
     /// Deeper code takes the parser and the rules much more time and memory than its length tells.
     private static final int NESTING_MAX = 40;
 
-    private static final List<Rule> RULES =
-            List.of(
-                    new StaticState(),
-                    new DataClasses(),
-                    new HiddenInputs(),
-                    new FloatingMoney(),
-                    new UnfilledMethods(),
-                    new TypeChecks(),
-                    new TwoJobs(),
-                    new RepeatedCode(),
-                    new ExposedState(),
-                    new ConcreteTypes());
+    private static final List<Rule> RULES = List.of(
+            new StaticState(),
+            new DataClasses(),
+            new HiddenInputs(),
+            new FloatingMoney(),
+            new UnfilledMethods(),
+            new TypeChecks(),
+            new TwoJobs(),
+            new RepeatedCode(),
+            new ExposedState(),
+            new ConcreteTypes());
 
-    private static final Pattern TYPE =
-            Pattern.compile("(?m)^[\\w\\s]*\\b(?:class|interface|enum|record) [A-Z]");
+    private static final Pattern TYPE = Pattern.compile("(?m)^[\\w\\s]*\\b(?:class|interface|enum|record) [A-Z]");
 
     private DesignReview() {}
 

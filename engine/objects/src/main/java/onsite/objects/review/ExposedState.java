@@ -29,25 +29,24 @@ import org.jspecify.annotations.Nullable;
 /// - A method returns a collection that the object itself changes.
 /// - The constructor keeps the interviewer's collection, and the object changes it.
 final class ExposedState implements Rule {
-    private static final Set<String> COLLECTIONS =
-            Set.of(
-                    "List",
-                    "ArrayList",
-                    "LinkedList",
-                    "Set",
-                    "HashSet",
-                    "TreeSet",
-                    "LinkedHashSet",
-                    "Map",
-                    "HashMap",
-                    "TreeMap",
-                    "LinkedHashMap",
-                    "EnumMap",
-                    "Collection",
-                    "Deque",
-                    "ArrayDeque",
-                    "Queue",
-                    "PriorityQueue");
+    private static final Set<String> COLLECTIONS = Set.of(
+            "List",
+            "ArrayList",
+            "LinkedList",
+            "Set",
+            "HashSet",
+            "TreeSet",
+            "LinkedHashSet",
+            "Map",
+            "HashMap",
+            "TreeMap",
+            "LinkedHashMap",
+            "EnumMap",
+            "Collection",
+            "Deque",
+            "ArrayDeque",
+            "Queue",
+            "PriorityQueue");
 
     @Override
     public List<Finding> findings(Program program) {
@@ -66,30 +65,26 @@ final class ExposedState implements Rule {
 
     private static Stream<Finding> fields(Program program, SourceType type) {
         return type.fields().stream()
-                .filter(field ->
-                        !Program.has(field.getModifiers(), Modifier.FINAL)
-                                && !Program.has(field.getModifiers(), Modifier.PRIVATE))
+                .filter(field -> !Program.has(field.getModifiers(), Modifier.FINAL)
+                        && !Program.has(field.getModifiers(), Modifier.PRIVATE))
                 .flatMap(field -> {
                     String name = type.name() + "." + field.getName();
-                    Optional<SourceType> writer = writer(program, type, field.getName().toString());
+                    Optional<SourceType> writer =
+                            writer(program, type, field.getName().toString());
                     boolean isPublic = Program.has(field.getModifiers(), Modifier.PUBLIC);
                     return writer.isEmpty() && !isPublic
                             ? Stream.empty()
-                            : Stream.of(
-                                    program.finding(
-                                            type,
-                                            field,
-                                            Principle.ENCAPSULATION,
-                                            "Every class can change "
-                                                    + name
-                                                    + writer.map(each ->
-                                                                    ", and "
-                                                                            + each.name()
-                                                                            + " does")
-                                                            .orElse("")
-                                                    + ". Make it private, and change it only in methods of "
-                                                    + type.name()
-                                                    + "."));
+                            : Stream.of(program.finding(
+                                    type,
+                                    field,
+                                    Principle.ENCAPSULATION,
+                                    "Every class can change "
+                                            + name
+                                            + writer.map(each -> ", and " + each.name() + " does")
+                                                    .orElse("")
+                                            + ". Make it private, and change it only in methods of "
+                                            + type.name()
+                                            + "."));
                 });
     }
 
@@ -97,32 +92,29 @@ final class ExposedState implements Rule {
     private static Stream<Finding> open(Program program, SourceType type) {
         Set<String> filled = Changes.filled(type);
         return type.fields().stream()
-                .filter(field ->
-                        Program.has(field.getModifiers(), Modifier.FINAL)
-                                && !Program.has(field.getModifiers(), Modifier.PRIVATE)
-                                && COLLECTIONS.contains(Program.simpleName(field.getType()))
-                                && filled.contains(field.getName().toString()))
-                .map(field ->
-                        program.finding(
-                                type,
-                                field,
-                                Principle.ENCAPSULATION,
-                                "Every class can change what's in "
-                                        + type.name()
-                                        + "."
-                                        + field.getName()
-                                        + ". Make it private, and change it only in methods of "
-                                        + type.name()
-                                        + "."));
+                .filter(field -> Program.has(field.getModifiers(), Modifier.FINAL)
+                        && !Program.has(field.getModifiers(), Modifier.PRIVATE)
+                        && COLLECTIONS.contains(Program.simpleName(field.getType()))
+                        && filled.contains(field.getName().toString()))
+                .map(field -> program.finding(
+                        type,
+                        field,
+                        Principle.ENCAPSULATION,
+                        "Every class can change what's in "
+                                + type.name()
+                                + "."
+                                + field.getName()
+                                + ". Make it private, and change it only in methods of "
+                                + type.name()
+                                + "."));
     }
 
     /// Another class that assigns this field. Empty if a second type has a field of this name.
     private static Optional<SourceType> writer(Program program, SourceType owner, String field) {
-        long owners =
-                program.own().stream()
-                        .flatMap(type -> type.fields().stream())
-                        .filter(each -> each.getName().contentEquals(field))
-                        .count();
+        long owners = program.own().stream()
+                .flatMap(type -> type.fields().stream())
+                .filter(each -> each.getName().contentEquals(field))
+                .count();
         return owners > 1
                 ? Optional.empty()
                 : program.own().stream()
@@ -153,8 +145,7 @@ final class ExposedState implements Rule {
         }
 
         @Override
-        public @Nullable Void visitCompoundAssignment(
-                CompoundAssignmentTree tree, @Nullable Void nothing) {
+        public @Nullable Void visitCompoundAssignment(CompoundAssignmentTree tree, @Nullable Void nothing) {
             add(tree.getVariable());
             return super.visitCompoundAssignment(tree, null);
         }
@@ -163,7 +154,7 @@ final class ExposedState implements Rule {
         public @Nullable Void visitUnary(UnaryTree tree, @Nullable Void nothing) {
             switch (tree.getKind()) {
                 case POSTFIX_INCREMENT, POSTFIX_DECREMENT, PREFIX_INCREMENT, PREFIX_DECREMENT ->
-                        add(tree.getExpression());
+                    add(tree.getExpression());
                 default -> {}
             }
             return super.visitUnary(tree, null);
@@ -172,14 +163,11 @@ final class ExposedState implements Rule {
 
     /// The private collections that the class changes, and those within them.
     private static Set<String> changed(SourceType type) {
-        Set<String> collections =
-                type.fields().stream()
-                        .filter(field ->
-                                Program.has(field.getModifiers(), Modifier.PRIVATE)
-                                        && COLLECTIONS.contains(
-                                                Program.simpleName(field.getType())))
-                        .map(field -> field.getName().toString())
-                        .collect(Collectors.toSet());
+        Set<String> collections = type.fields().stream()
+                .filter(field -> Program.has(field.getModifiers(), Modifier.PRIVATE)
+                        && COLLECTIONS.contains(Program.simpleName(field.getType())))
+                .map(field -> field.getName().toString())
+                .collect(Collectors.toSet());
         return Changes.filled(type).stream()
                 .filter(name -> collections.contains(name.replace("…", "")))
                 .collect(Collectors.toSet());
@@ -197,8 +185,7 @@ final class ExposedState implements Rule {
             stored.removeAll(Changes.in(method)); // what it just made is a result
             new TreeScanner<@Nullable Void, @Nullable Void>() {
                 @Override
-                public @Nullable Void visitLambdaExpression(
-                        LambdaExpressionTree tree, @Nullable Void nothing) {
+                public @Nullable Void visitLambdaExpression(LambdaExpressionTree tree, @Nullable Void nothing) {
                     return null;
                 }
 
@@ -221,13 +208,9 @@ final class ExposedState implements Rule {
         return findings.stream();
     }
 
-    private static Finding leak(
-            Program program, SourceType type, MethodTree method, ReturnTree tree) {
+    private static Finding leak(Program program, SourceType type, MethodTree method, ReturnTree tree) {
         String kind = Program.simpleName(method.getReturnType());
-        String copy =
-                kind.equals("List") || kind.equals("Set") || kind.equals("Map")
-                        ? kind + ".copyOf(…)"
-                        : "a copy";
+        String copy = kind.equals("List") || kind.equals("Set") || kind.equals("Map") ? kind + ".copyOf(…)" : "a copy";
         return program.finding(
                 type,
                 tree,
@@ -246,13 +229,11 @@ final class ExposedState implements Rule {
         boolean isCreatedByOthers =
                 program.given().stream().anyMatch(each -> type.supertypes().contains(each.name()));
         var findings = new ArrayList<Finding>();
-        for (MethodTree constructor :
-                isCreatedByOthers ? type.constructors() : List.<MethodTree>of()) {
-            Set<String> parameters =
-                    constructor.getParameters().stream()
-                            .map(VariableTree::getName)
-                            .map(Object::toString)
-                            .collect(Collectors.toSet());
+        for (MethodTree constructor : isCreatedByOthers ? type.constructors() : List.<MethodTree>of()) {
+            Set<String> parameters = constructor.getParameters().stream()
+                    .map(VariableTree::getName)
+                    .map(Object::toString)
+                    .collect(Collectors.toSet());
             parameters.removeAll(replaced(constructor)); // by a copy, for example
             new TreeScanner<@Nullable Void, @Nullable Void>() {
                 @Override
@@ -286,8 +267,7 @@ final class ExposedState implements Rule {
         return replaced;
     }
 
-    private static Finding kept(
-            Program program, SourceType type, Tree place, IdentifierTree value) {
+    private static Finding kept(Program program, SourceType type, Tree place, IdentifierTree value) {
         return program.finding(
                 type,
                 place,

@@ -15,25 +15,23 @@ import org.jspecify.annotations.Nullable;
 /// Amounts of money in `double` or `float`. A name tells what is money: `price` and `feePerHour`
 /// are, but `priceFactor` isn't.
 final class FloatingMoney implements Rule {
-    private static final Pattern FLOATING =
-            Pattern.compile("(?:.*[<, ])?(?:double|float|Double|Float)(?:\\[\\]|>)*");
+    private static final Pattern FLOATING = Pattern.compile("(?:.*[<, ])?(?:double|float|Double|Float)(?:\\[\\]|>)*");
     private static final Pattern WORDS = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|_");
-    private static final Set<String> MONEY =
-            Set.of(
-                    "price",
-                    "prices",
-                    "fee",
-                    "fees",
-                    "fare",
-                    "fares",
-                    "money",
-                    "cents",
-                    "dollars",
-                    "balance",
-                    "refund",
-                    "payment",
-                    "revenue",
-                    "surcharge");
+    private static final Set<String> MONEY = Set.of(
+            "price",
+            "prices",
+            "fee",
+            "fees",
+            "fare",
+            "fares",
+            "money",
+            "cents",
+            "dollars",
+            "balance",
+            "refund",
+            "payment",
+            "revenue",
+            "surcharge");
 
     @Override
     public List<Finding> findings(Program program) {
@@ -45,10 +43,9 @@ final class FloatingMoney implements Rule {
     }
 
     static boolean isMoney(String name) {
-        List<String> words =
-                List.of(WORDS.split(name)).stream()
-                        .map(word -> word.toLowerCase(Locale.ROOT))
-                        .toList();
+        List<String> words = List.of(WORDS.split(name)).stream()
+                .map(word -> word.toLowerCase(Locale.ROOT))
+                .toList();
         int per = words.indexOf("per");
         return MONEY.contains(words.get(per > 0 ? per - 1 : words.size() - 1));
     }
@@ -89,17 +86,14 @@ final class FloatingMoney implements Rule {
 
         private void check(Tree tree, @Nullable Tree declared, String what) {
             String name = what.substring(0, what.indexOf(' ')).replace("()", "");
-            if (declared != null
-                    && FLOATING.matcher(declared.toString()).matches()
-                    && isMoney(name)) {
-                findings.add(
-                        program.finding(
-                                type,
-                                tree,
-                                Principle.EXACT_MONEY,
-                                what
-                                        + " money in floating point, which can't store 0.10 exactly."
-                                        + " Count cents in a long."));
+            if (declared != null && FLOATING.matcher(declared.toString()).matches() && isMoney(name)) {
+                findings.add(program.finding(
+                        type,
+                        tree,
+                        Principle.EXACT_MONEY,
+                        what
+                                + " money in floating point, which can't store 0.10 exactly."
+                                + " Count cents in a long."));
             }
         }
     }

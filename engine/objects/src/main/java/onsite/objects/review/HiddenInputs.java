@@ -17,21 +17,10 @@ import org.jspecify.annotations.Nullable;
 /// `this(…)`, and classes that exist to hide a clock or a random source behind an interface.
 final class HiddenInputs implements Rule {
     private static final Set<String> TIMES =
-            Set.of(
-                    "Instant",
-                    "LocalDate",
-                    "LocalTime",
-                    "LocalDateTime",
-                    "ZonedDateTime",
-                    "OffsetDateTime");
+            Set.of("Instant", "LocalDate", "LocalTime", "LocalDateTime", "ZonedDateTime", "OffsetDateTime");
     private static final Set<String> TIME_CALLS =
-            Set.of(
-                    "System.currentTimeMillis",
-                    "Clock.systemUTC",
-                    "Clock.systemDefaultZone",
-                    "Calendar.getInstance");
-    private static final Set<String> RANDOM_CALLS =
-            Set.of("Math.random", "ThreadLocalRandom.current");
+            Set.of("System.currentTimeMillis", "Clock.systemUTC", "Clock.systemDefaultZone", "Calendar.getInstance");
+    private static final Set<String> RANDOM_CALLS = Set.of("Math.random", "ThreadLocalRandom.current");
 
     @Override
     public List<Finding> findings(Program program) {
@@ -39,8 +28,7 @@ final class HiddenInputs implements Rule {
         for (SourceType type : program.own()) {
             boolean hidesOne = !type.supertypes().isEmpty() && type.methods().size() == 1;
             for (Tree member : hidesOne ? List.<Tree>of() : type.tree().getMembers()) {
-                if (!(member instanceof MethodTree method
-                        && method.getName().contentEquals("main"))) {
+                if (!(member instanceof MethodTree method && method.getName().contentEquals("main"))) {
                     new Calls(program, type, member, findings).scan(member, null);
                 }
             }
@@ -62,15 +50,13 @@ final class HiddenInputs implements Rule {
         }
 
         @Override
-        public @Nullable Void visitClass(
-                com.sun.source.tree.ClassTree tree, @Nullable Void nothing) {
+        public @Nullable Void visitClass(com.sun.source.tree.ClassTree tree, @Nullable Void nothing) {
             // A nested type is a type of its own.
             return tree.getSimpleName().isEmpty() ? super.visitClass(tree, null) : null;
         }
 
         @Override
-        public @Nullable Void visitMethodInvocation(
-                MethodInvocationTree tree, @Nullable Void nothing) {
+        public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void nothing) {
             String call = withoutPackage(tree.getMethodSelect());
             int arguments = tree.getArguments().size();
             if (call.equals("this")) {
@@ -105,25 +91,20 @@ final class HiddenInputs implements Rule {
         }
 
         private void time(Tree tree, String call) {
-            String instead =
-                    member instanceof MethodTree method
-                            ? method.getParameters().stream()
-                                    .filter(each ->
-                                            each.getType() != null
-                                                    && TIMES.contains(
-                                                            Program.simpleName(each.getType())))
-                                    .findFirst()
-                                    .map(each ->
-                                            "Use " + each.getName() + ", which the method gets.")
-                                    .orElse("")
-                            : "";
+            String instead = member instanceof MethodTree method
+                    ? method.getParameters().stream()
+                            .filter(each ->
+                                    each.getType() != null && TIMES.contains(Program.simpleName(each.getType())))
+                            .findFirst()
+                            .map(each -> "Use " + each.getName() + ", which the method gets.")
+                            .orElse("")
+                    : "";
             add(
                     tree,
                     call
                             + " reads the computer's clock, so no test can choose the time. "
                             + (instead.isEmpty()
-                                    ? "Pass the time as a parameter, or an InstantSource to the"
-                                            + " constructor."
+                                    ? "Pass the time as a parameter, or an InstantSource to the" + " constructor."
                                     : instead));
         }
 

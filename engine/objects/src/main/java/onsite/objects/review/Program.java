@@ -39,22 +39,14 @@ record Program(List<SourceType> own, List<SourceType> given, SourcePositions pos
         try {
             var javac = ToolProvider.getSystemJavaCompiler();
             var complaints = new DiagnosticCollector<JavaFileObject>();
-            var sources =
-                    Stream.concat(
-                                    files.entrySet().stream()
-                                            .filter(file -> !given.containsKey(file.getKey()))
-                                            .map(Source::new),
-                                    given.entrySet().stream().map(Source::new))
-                            .toList();
-            var task =
-                    (JavacTask)
-                            javac.getTask(
-                                    new StringWriter(),
-                                    null,
-                                    complaints,
-                                    List.of("-proc:none"),
-                                    null,
-                                    sources);
+            var sources = Stream.concat(
+                            files.entrySet().stream()
+                                    .filter(file -> !given.containsKey(file.getKey()))
+                                    .map(Source::new),
+                            given.entrySet().stream().map(Source::new))
+                    .toList();
+            var task = (JavacTask)
+                    javac.getTask(new StringWriter(), null, complaints, List.of("-proc:none"), null, sources);
             var own = new ArrayList<SourceType>();
             var theirs = new ArrayList<SourceType>();
             for (CompilationUnitTree unit : task.parse()) {
@@ -62,8 +54,7 @@ record Program(List<SourceType> own, List<SourceType> given, SourcePositions pos
                 new Types(file, unit, given.containsKey(file) ? theirs : own).scan(unit, null);
             }
             return complaints.getDiagnostics().isEmpty()
-                    ? Optional.of(
-                            new Program(own, theirs, Trees.instance(task).getSourcePositions()))
+                    ? Optional.of(new Program(own, theirs, Trees.instance(task).getSourcePositions()))
                     : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e); // the sources are in memory
@@ -119,7 +110,9 @@ record Program(List<SourceType> own, List<SourceType> given, SourcePositions pos
 
     /// Types of the candidate that extend or implement this one directly.
     List<SourceType> subtypes(SourceType type) {
-        return own.stream().filter(each -> each.supertypes().contains(type.name())).toList();
+        return own.stream()
+                .filter(each -> each.supertypes().contains(type.name()))
+                .toList();
     }
 
     Finding finding(SourceType type, Tree place, Principle principle, String advice) {
@@ -128,14 +121,11 @@ record Program(List<SourceType> own, List<SourceType> given, SourcePositions pos
 
     /// A declaration starts at its name or type, after annotations and modifiers.
     private int line(SourceType type, Tree place) {
-        Tree start =
-                switch (place) {
-                    case MethodTree method when method.getReturnType() != null ->
-                            method.getReturnType();
-                    case VariableTree variable when variable.getType() != null ->
-                            variable.getType();
-                    default -> place;
-                };
+        Tree start = switch (place) {
+            case MethodTree method when method.getReturnType() != null -> method.getReturnType();
+            case VariableTree variable when variable.getType() != null -> variable.getType();
+            default -> place;
+        };
         long at = positions.getStartPosition(type.unit(), start);
         return (int) type.unit().getLineMap().getLineNumber(Math.max(0, at));
     }
@@ -146,20 +136,17 @@ record Program(List<SourceType> own, List<SourceType> given, SourcePositions pos
 
     /// `List` for `java.util.List<Spot>`. Empty for `var`.
     static String simpleName(@Nullable Tree type) {
-        String name =
-                switch (type) {
-                    case null -> "";
-                    case ParameterizedTypeTree generic -> generic.getType().toString();
-                    default -> type.toString();
-                };
+        String name = switch (type) {
+            case null -> "";
+            case ParameterizedTypeTree generic -> generic.getType().toString();
+            default -> type.toString();
+        };
         return name.substring(name.lastIndexOf('.') + 1);
     }
 
     /// Such as `park()`.
     static String name(MethodTree method) {
-        return method.getName().contentEquals("<init>")
-                ? "the constructor"
-                : method.getName() + "()";
+        return method.getName().contentEquals("<init>") ? "the constructor" : method.getName() + "()";
     }
 
     /// Such as `borrow, giveBack and hold`.

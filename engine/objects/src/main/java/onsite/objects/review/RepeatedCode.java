@@ -29,9 +29,7 @@ final class RepeatedCode implements Rule {
             return index + offset < block.size()
                     && other.index + offset < other.block.size()
                     && !block.get(index + offset).equals(other.block.get(other.index))
-                    && block.get(index + offset)
-                            .text
-                            .equals(other.block.get(other.index + offset).text);
+                    && block.get(index + offset).text.equals(other.block.get(other.index + offset).text);
         }
     }
 
@@ -58,8 +56,7 @@ final class RepeatedCode implements Rule {
                 .toList();
     }
 
-    private static void collect(
-            SourceType type, MethodTree method, Map<String, List<Place>> places) {
+    private static void collect(SourceType type, MethodTree method, Map<String, List<Place>> places) {
         new TreeScanner<@Nullable Void, @Nullable Void>() {
             @Override
             public @Nullable Void visitBlock(BlockTree tree, @Nullable Void nothing) {
@@ -67,10 +64,9 @@ final class RepeatedCode implements Rule {
                 for (StatementTree statement : tree.getStatements()) {
                     int size = size(statement);
                     // A text of its own makes long ones different from all others.
-                    String text =
-                            size <= STATEMENTS_MAX
-                                    ? statement.toString()
-                                    : "long " + System.identityHashCode(statement);
+                    String text = size <= STATEMENTS_MAX
+                            ? statement.toString()
+                            : "long " + System.identityHashCode(statement);
                     places.computeIfAbsent(text, _ -> new ArrayList<>())
                             .add(new Place(type, method, block, block.size()));
                     block.add(new Statement(statement, text, size));

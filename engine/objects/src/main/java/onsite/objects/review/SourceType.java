@@ -31,9 +31,7 @@ record SourceType(String file, CompilationUnitTree unit, ClassTree tree, boolean
 
     /// The names of the types that it extends or implements.
     List<String> supertypes() {
-        return Stream.concat(
-                        Stream.ofNullable(tree.getExtendsClause()),
-                        tree.getImplementsClause().stream())
+        return Stream.concat(Stream.ofNullable(tree.getExtendsClause()), tree.getImplementsClause().stream())
                 .map(Program::simpleName)
                 .toList();
     }
@@ -69,11 +67,10 @@ record SourceType(String file, CompilationUnitTree unit, ClassTree tree, boolean
     Set<String> constants() {
         return tree.getKind() == Tree.Kind.ENUM
                 ? members(VariableTree.class)
-                        .filter(field ->
-                                Program.has(field.getModifiers(), Modifier.STATIC)
-                                        && field.getType() instanceof IdentifierTree type
-                                        && type.getName().contentEquals(name())
-                                        && field.getInitializer() instanceof NewClassTree)
+                        .filter(field -> Program.has(field.getModifiers(), Modifier.STATIC)
+                                && field.getType() instanceof IdentifierTree type
+                                && type.getName().contentEquals(name())
+                                && field.getInitializer() instanceof NewClassTree)
                         .map(field -> field.getName().toString())
                         .collect(Collectors.toSet())
                 : Set.of();

@@ -14,9 +14,8 @@ final class StaticState implements Rule {
                 .flatMap(type -> {
                     Set<String> filled = Changes.filled(type);
                     return type.statics().stream()
-                            .filter(field ->
-                                    !Program.has(field.getModifiers(), Modifier.FINAL)
-                                            || filled.contains(field.getName().toString()))
+                            .filter(field -> !Program.has(field.getModifiers(), Modifier.FINAL)
+                                    || filled.contains(field.getName().toString()))
                             .limit(1)
                             .map(field -> finding(program, type, field));
                 })

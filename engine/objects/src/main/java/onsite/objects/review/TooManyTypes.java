@@ -16,28 +16,23 @@ record TooManyTypes(int enough) implements Rule {
         if (enough == 0 || types < TYPES_MIN || types < TIMES_ENOUGH * enough) {
             return List.of();
         }
-        Optional<SourceType> needless =
-                program.own().stream()
-                        .filter(SourceType::isInterface)
-                        .filter(type -> implementations(program, type) == 1)
-                        .findFirst();
+        Optional<SourceType> needless = program.own().stream()
+                .filter(SourceType::isInterface)
+                .filter(type -> implementations(program, type) == 1)
+                .findFirst();
         SourceType place = needless.orElse(program.own().getFirst());
-        return List.of(
-                program.finding(
-                        place,
-                        place.tree(),
-                        Principle.SIMPLICITY,
-                        "You wrote "
-                                + types
-                                + " types where "
-                                + enough
-                                + " are enough."
-                                + needless.map(type ->
-                                                " For example, only one class implements "
-                                                        + type.name()
-                                                        + ".")
-                                        .orElse("")
-                                + " Merge those that do little on their own."));
+        return List.of(program.finding(
+                place,
+                place.tree(),
+                Principle.SIMPLICITY,
+                "You wrote "
+                        + types
+                        + " types where "
+                        + enough
+                        + " are enough."
+                        + needless.map(type -> " For example, only one class implements " + type.name() + ".")
+                                .orElse("")
+                        + " Merge those that do little on their own."));
     }
 
     private static long implementations(Program program, SourceType type) {

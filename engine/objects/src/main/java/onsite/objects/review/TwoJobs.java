@@ -35,15 +35,7 @@ final class TwoJobs implements Rule {
     private static final int COLLECTIONS_MIN = 3;
     private static final int STATEMENTS_MIN = 4;
     private static final Set<String> LOOKUPS =
-            Set.of(
-                    "get",
-                    "set",
-                    "put",
-                    "merge",
-                    "containsKey",
-                    "getOrDefault",
-                    "computeIfAbsent",
-                    "putIfAbsent");
+            Set.of("get", "set", "put", "merge", "containsKey", "getOrDefault", "computeIfAbsent", "putIfAbsent");
 
     @Override
     public List<Finding> findings(Program program) {
@@ -58,10 +50,9 @@ final class TwoJobs implements Rule {
 
     /// Collections count if two methods look them up together.
     private static Optional<Finding> parallel(Program program, SourceType type) {
-        List<Set<String>> together =
-                Stream.concat(type.constructors().stream(), type.methods().stream())
-                        .map(Lookups::of)
-                        .toList();
+        List<Set<String>> together = Stream.concat(type.constructors().stream(), type.methods().stream())
+                .map(Lookups::of)
+                .toList();
         Set<String> most = Set.of();
         for (int i = 0; i < together.size(); i++) {
             for (int j = 0; j < i; j++) {
@@ -73,20 +64,18 @@ final class TwoJobs implements Rule {
             }
         }
         Set<String> found = most;
-        List<VariableTree> fields =
-                type.fields().stream()
-                        .filter(field -> found.contains(field.getName().toString()))
-                        .toList();
+        List<VariableTree> fields = type.fields().stream()
+                .filter(field -> found.contains(field.getName().toString()))
+                .toList();
         return fields.size() < COLLECTIONS_MIN
                 ? Optional.empty()
-                : Optional.of(
-                        program.finding(
-                                type,
-                                fields.getFirst(),
-                                Principle.SINGLE_RESPONSIBILITY,
-                                Program.list(names(fields))
-                                        + " are parallel collections. Write a class with a field for"
-                                        + " each, and keep one collection of its objects."));
+                : Optional.of(program.finding(
+                        type,
+                        fields.getFirst(),
+                        Principle.SINGLE_RESPONSIBILITY,
+                        Program.list(names(fields))
+                                + " are parallel collections. Write a class with a field for"
+                                + " each, and keep one collection of its objects."));
     }
 
     private static List<String> names(List<VariableTree> fields) {
@@ -119,8 +108,7 @@ final class TwoJobs implements Rule {
                     && !declarations.containsKey(field.getName().toString())
                     && !(key instanceof LiteralTree)) {
                 fieldsByKey
-                        .computeIfAbsent(
-                                key + " " + declarations.get(key.toString()), _ -> new HashSet<>())
+                        .computeIfAbsent(key + " " + declarations.get(key.toString()), _ -> new HashSet<>())
                         .add(field.getName().toString());
             }
         }
@@ -133,8 +121,7 @@ final class TwoJobs implements Rule {
             Map<String, Set<String>> after = fieldsByKey;
             fieldsByKey = before;
             scan(tree.getElseStatement(), null);
-            after.forEach((key, fields) ->
-                    fieldsByKey.merge(key, fields, (a, b) -> a.size() < b.size() ? b : a));
+            after.forEach((key, fields) -> fieldsByKey.merge(key, fields, (a, b) -> a.size() < b.size() ? b : a));
             return null;
         }
 
@@ -151,8 +138,7 @@ final class TwoJobs implements Rule {
         }
 
         @Override
-        public @Nullable Void visitMethodInvocation(
-                MethodInvocationTree tree, @Nullable Void nothing) {
+        public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void nothing) {
             if (tree.getMethodSelect() instanceof MemberSelectTree method
                     && LOOKUPS.contains(method.getIdentifier().toString())
                     && !tree.getArguments().isEmpty()) {
@@ -180,20 +166,18 @@ final class TwoJobs implements Rule {
             return Optional.empty();
         }
         Group second = jobs.getLast();
-        return Optional.of(
-                program.finding(
-                        type,
-                        second.methods.getFirst(),
-                        Principle.SINGLE_RESPONSIBILITY,
-                        Program.list(
-                                        second.methods.stream()
-                                                .map(method -> method.getName() + "()")
-                                                .toList())
-                                + " share no field with the rest of "
-                                + type.name()
-                                + ". Move them to a class of their own, with "
-                                + Program.list(second.fields.stream().sorted().toList())
-                                + "."));
+        return Optional.of(program.finding(
+                type,
+                second.methods.getFirst(),
+                Principle.SINGLE_RESPONSIBILITY,
+                Program.list(second.methods.stream()
+                                .map(method -> method.getName() + "()")
+                                .toList())
+                        + " share no field with the rest of "
+                        + type.name()
+                        + ". Move them to a class of their own, with "
+                        + Program.list(second.fields.stream().sorted().toList())
+                        + "."));
     }
 
     /// Methods that are connected by fields or calls.

@@ -45,18 +45,16 @@ final class TypeChecks implements Rule {
     public List<Finding> findings(Program program) {
         var findings = new ArrayList<Finding>();
         var places = new LinkedHashMap<SourceType, List<Place>>();
-        List<SourceType> choices =
-                Stream.concat(
-                                program.given().stream(),
-                                program.own().stream()
-                                        .filter(type -> !type.nested())
-                                        .filter(type ->
-                                                type.name().matches(".*(Type|Kind|Category)")))
-                        .filter(type -> type.constants().size() >= GROWN)
-                        .toList();
+        List<SourceType> choices = Stream.concat(
+                        program.given().stream(),
+                        program.own().stream()
+                                .filter(type -> !type.nested())
+                                .filter(type -> type.name().matches(".*(Type|Kind|Category)")))
+                .filter(type -> type.constants().size() >= GROWN)
+                .toList();
         for (SourceType type : program.own()) {
-            for (MethodTree method :
-                    Stream.concat(type.constructors().stream(), type.methods().stream()).toList()) {
+            for (MethodTree method : Stream.concat(type.constructors().stream(), type.methods().stream())
+                    .toList()) {
                 asked(program, type, method).ifPresent(findings::add);
                 for (SourceType choice : choices) {
                     var checks = new Checks(choice);
@@ -64,8 +62,7 @@ final class TypeChecks implements Rule {
                     if (checks.isChoice()
                             && (checks.isTable || !checks.isExhaustive)
                             && !type.name().equals(choice.name())) {
-                        places.computeIfAbsent(choice, _ -> new ArrayList<>())
-                                .add(new Place(type, method, checks));
+                        places.computeIfAbsent(choice, _ -> new ArrayList<>()).add(new Place(type, method, checks));
                     }
                 }
             }
@@ -80,8 +77,10 @@ final class TypeChecks implements Rule {
     }
 
     private static Finding repeated(Program program, SourceType choice, List<Place> places) {
-        List<String> names =
-                places.stream().map(place -> Program.name(place.method)).distinct().toList();
+        List<String> names = places.stream()
+                .map(place -> Program.name(place.method))
+                .distinct()
+                .toList();
         Place first = places.getFirst();
         return program.finding(
                 first.type,
@@ -102,37 +101,30 @@ final class TypeChecks implements Rule {
         asked.scan(method, null);
         return program.all()
                 .filter(supertype -> !Program.has(supertype.tree().getModifiers(), Modifier.SEALED))
-                .flatMap(supertype ->
-                        asked.places.values().stream()
-                                .flatMap(places -> asked(program, type, method, supertype, places)))
+                .flatMap(supertype -> asked.places.values().stream()
+                        .flatMap(places -> asked(program, type, method, supertype, places)))
                 .findFirst();
     }
 
     /// @param places where the method asks whether an object has a type, by the type's name
     private static Stream<Finding> asked(
-            Program program,
-            SourceType type,
-            MethodTree method,
-            SourceType supertype,
-            Map<String, Tree> places) {
-        List<String> subtypes =
-                program.subtypes(supertype).stream()
-                        .map(SourceType::name)
-                        .filter(places::containsKey)
-                        .toList();
+            Program program, SourceType type, MethodTree method, SourceType supertype, Map<String, Tree> places) {
+        List<String> subtypes = program.subtypes(supertype).stream()
+                .map(SourceType::name)
+                .filter(places::containsKey)
+                .toList();
         return subtypes.size() < 2
                 ? Stream.empty()
-                : Stream.of(
-                        program.finding(
-                                type,
-                                places.values().iterator().next(),
-                                Principle.OPEN_CLOSED,
-                                "%s asks for %s, so a new %s changes it. Declare a method in %s, and let each class implement it."
-                                        .formatted(
-                                                Program.name(method),
-                                                Program.list(subtypes),
-                                                supertype.name(),
-                                                supertype.name())));
+                : Stream.of(program.finding(
+                        type,
+                        places.values().iterator().next(),
+                        Principle.OPEN_CLOSED,
+                        "%s asks for %s, so a new %s changes it. Declare a method in %s, and let each class implement it."
+                                .formatted(
+                                        Program.name(method),
+                                        Program.list(subtypes),
+                                        supertype.name(),
+                                        supertype.name())));
     }
 
     /// Looks for classes in `instanceof` and in patterns.
@@ -145,8 +137,7 @@ final class TypeChecks implements Rule {
         private String object = SWITCH;
 
         private void add(Tree type, Tree place) {
-            places.computeIfAbsent(object, _ -> new LinkedHashMap<>())
-                    .putIfAbsent(Program.simpleName(type), place);
+            places.computeIfAbsent(object, _ -> new LinkedHashMap<>()).putIfAbsent(Program.simpleName(type), place);
         }
 
         @Override
@@ -168,8 +159,7 @@ final class TypeChecks implements Rule {
         }
 
         @Override
-        public @Nullable Void visitDeconstructionPattern(
-                DeconstructionPatternTree tree, @Nullable Void nothing) {
+        public @Nullable Void visitDeconstructionPattern(DeconstructionPatternTree tree, @Nullable Void nothing) {
             add(tree.getDeconstructor(), tree);
             return null;
         }
@@ -225,8 +215,7 @@ final class TypeChecks implements Rule {
         }
 
         @Override
-        public @Nullable Void visitMethodInvocation(
-                MethodInvocationTree tree, @Nullable Void nothing) {
+        public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void nothing) {
             if (tree.getMethodSelect() instanceof MemberSelectTree method
                     && method.getIdentifier().contentEquals("equals")
                     && tree.getArguments().size() == 1) {
@@ -244,27 +233,24 @@ final class TypeChecks implements Rule {
         }
 
         @Override
-        public @Nullable Void visitSwitchExpression(
-                SwitchExpressionTree tree, @Nullable Void nothing) {
+        public @Nullable Void visitSwitchExpression(SwitchExpressionTree tree, @Nullable Void nothing) {
             cases(tree, tree.getCases(), true);
             return super.visitSwitchExpression(tree, null);
         }
 
         private void cases(Tree tree, List<? extends CaseTree> cases, boolean isExpression) {
-            List<String> labels =
-                    cases.stream()
-                            .flatMap(each -> each.getLabels().stream())
-                            .filter(ConstantCaseLabelTree.class::isInstance)
-                            .map(label -> ((ConstantCaseLabelTree) label).getConstantExpression())
-                            .map(Program::simpleName)
-                            .toList();
+            List<String> labels = cases.stream()
+                    .flatMap(each -> each.getLabels().stream())
+                    .filter(ConstantCaseLabelTree.class::isInstance)
+                    .map(label -> ((ConstantCaseLabelTree) label).getConstantExpression())
+                    .map(Program::simpleName)
+                    .toList();
             if (!labels.isEmpty() && all.containsAll(labels)) {
                 labels.forEach(label -> add("switch", label, tree));
-                isExhaustive &=
-                        isExpression
-                                && cases.stream()
-                                        .flatMap(each -> each.getLabels().stream())
-                                        .noneMatch(DefaultCaseLabelTree.class::isInstance);
+                isExhaustive &= isExpression
+                        && cases.stream()
+                                .flatMap(each -> each.getLabels().stream())
+                                .noneMatch(DefaultCaseLabelTree.class::isInstance);
                 isTable &= cases.stream().allMatch(each -> each.getBody() instanceof LiteralTree);
             }
         }

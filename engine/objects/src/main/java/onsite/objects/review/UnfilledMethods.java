@@ -42,60 +42,51 @@ final class UnfilledMethods implements Rule {
         return supertype.name().matches(".*(State|Listener|Observer|Visitor)")
                 || program.own().stream()
                         .flatMap(type -> type.fields().stream())
-                        .anyMatch(field ->
-                                Program.simpleName(field.getType()).equals(supertype.name())
-                                        && !Program.has(field.getModifiers(), Modifier.FINAL));
+                        .anyMatch(field -> Program.simpleName(field.getType()).equals(supertype.name())
+                                && !Program.has(field.getModifiers(), Modifier.FINAL));
     }
 
-    private static Optional<Finding> broken(
-            Program program, SourceType supertype, SourceType subtype) {
+    private static Optional<Finding> broken(Program program, SourceType supertype, SourceType subtype) {
         return unfilled(subtype)
-                .filter(method ->
-                        declared(supertype, method)
-                                .filter(promise ->
-                                        promise.getBody() != null && !isUnfilled(promise))
-                                .isPresent())
+                .filter(method -> declared(supertype, method)
+                        .filter(promise -> promise.getBody() != null && !isUnfilled(promise))
+                        .isPresent())
                 .findFirst()
-                .map(method ->
-                        program.finding(
-                                subtype,
-                                method,
-                                Principle.LISKOV,
-                                promised(supertype, subtype, List.of(method))
-                                        + "Declare "
-                                        + method.getName()
-                                        + "() in a type whose subtypes can all do it."));
+                .map(method -> program.finding(
+                        subtype,
+                        method,
+                        Principle.LISKOV,
+                        promised(supertype, subtype, List.of(method))
+                                + "Declare "
+                                + method.getName()
+                                + "() in a type whose subtypes can all do it."));
     }
 
     private static Optional<Finding> tooLarge(
             Program program, SourceType supertype, List<SourceType> subtypes, SourceType subtype) {
-        List<MethodTree> missing =
-                unfilled(subtype)
-                        .filter(method ->
-                                declared(supertype, method)
-                                        .filter(promise -> promise.getBody() == null)
-                                        .isPresent())
-                        .toList();
+        List<MethodTree> missing = unfilled(subtype)
+                .filter(method -> declared(supertype, method)
+                        .filter(promise -> promise.getBody() == null)
+                        .isPresent())
+                .toList();
         boolean isNullObject = subtype.methods().stream().allMatch(UnfilledMethods::isUnfilled);
         boolean isFilledElsewhere =
                 subtypes.stream().anyMatch(other -> unfilled(other).findAny().isEmpty());
         return missing.isEmpty() || isNullObject || missing.size() == 1 && !isFilledElsewhere
                 ? Optional.empty()
-                : Optional.of(
-                        program.finding(
-                                subtype,
-                                missing.getFirst(),
-                                Principle.INTERFACE_SEGREGATION,
-                                promised(supertype, subtype, missing)
-                                        + "Split "
-                                        + supertype.name()
-                                        + ", so that "
-                                        + subtype.name()
-                                        + " only implements what it can do."));
+                : Optional.of(program.finding(
+                        subtype,
+                        missing.getFirst(),
+                        Principle.INTERFACE_SEGREGATION,
+                        promised(supertype, subtype, missing)
+                                + "Split "
+                                + supertype.name()
+                                + ", so that "
+                                + subtype.name()
+                                + " only implements what it can do."));
     }
 
-    private static String promised(
-            SourceType supertype, SourceType subtype, List<MethodTree> methods) {
+    private static String promised(SourceType supertype, SourceType subtype, List<MethodTree> methods) {
         return subtype.name()
                 + (isRefused(methods.getFirst()) ? " refuses " : " ignores ")
                 + Program.list(methods.stream().map(Program::name).toList())
@@ -112,8 +103,7 @@ final class UnfilledMethods implements Rule {
     private static Optional<MethodTree> declared(SourceType supertype, MethodTree method) {
         return supertype.methods().stream()
                 .filter(each ->
-                        each.getName().equals(method.getName())
-                                && types(each).equals(types(method)))
+                        each.getName().equals(method.getName()) && types(each).equals(types(method)))
                 .findFirst();
     }
 
@@ -139,7 +129,6 @@ final class UnfilledMethods implements Rule {
         StatementTree only = body.getStatements().getFirst();
         return only instanceof ThrowTree thrown
                 && thrown.getExpression() instanceof NewClassTree created
-                && Program.simpleName(created.getIdentifier())
-                        .equals("UnsupportedOperationException");
+                && Program.simpleName(created.getIdentifier()).equals("UnsupportedOperationException");
     }
 }

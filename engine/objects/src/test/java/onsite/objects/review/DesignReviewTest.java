@@ -7,10 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DesignReviewTest {
-    private static final Map<String, String> GIVEN =
-            Map.of(
-                    "Shop.java",
-                    """
+    private static final Map<String, String> GIVEN = Map.of("Shop.java", """
                     interface Shop { long buy(Item item); }
                     enum Size { SMALL, REGULAR, LARGE }
                     """);
@@ -33,9 +30,7 @@ class DesignReviewTest {
 
     @Test
     void staticStateIsFoundFirst() {
-        List<Finding> findings =
-                review(
-                        """
+        List<Finding> findings = review("""
                         class Deck {
                             static final int SUITS = 4;
                             static Map<String, List<Card>> hands = new HashMap<>();
@@ -49,18 +44,12 @@ class DesignReviewTest {
 
         assertThat(places(findings)).containsExactly("Shop1.java:3 STATIC_STATE");
         assertThat(findings.getFirst().advice())
-                .isEqualTo(
-                        "hands is static, so a second Deck would share it. Make it a field of each"
-                                + " object.");
+                .isEqualTo("hands is static, so a second Deck would share it. Make it a field of each" + " object.");
     }
 
     @Test
     void aClassWithoutBehaviorIsFound() {
-        assertFinds(
-                Principle.BEHAVIOR,
-                1,
-                "Spot only holds data, and Lot changes it.",
-                """
+        assertFinds(Principle.BEHAVIOR, 1, "Spot only holds data, and Lot changes it.", """
                 class Spot {
                     private boolean taken;
                     private int number;
@@ -76,11 +65,7 @@ class DesignReviewTest {
 
     @Test
     void aListThatAnybodyCanChangeIsFound() {
-        assertFinds(
-                Principle.ENCAPSULATION,
-                2,
-                "Every class can change what's in Hand.cards.",
-                """
+        assertFinds(Principle.ENCAPSULATION, 2, "Every class can change what's in Hand.cards.", """
                 class Hand {
                     final List<Card> cards = new ArrayList<>();
                     void add(Card card) { cards.add(card); }
@@ -96,8 +81,7 @@ class DesignReviewTest {
             source.append("class Step").append(i).append(" {}\n");
         }
         Map<String, String> files = Map.of("Hotel.java", source.toString());
-        Map<String, String> small =
-                Map.of("Hotel.java", "class Hotel {}\nrecord Stay(int nights) {}");
+        Map<String, String> small = Map.of("Hotel.java", "class Hotel {}\nrecord Stay(int nights) {}");
 
         assertThat(DesignReview.of(files, GIVEN, small).getFirst().advice())
                 .startsWith("You wrote 20 types where 2 are enough. For example, only one class");
@@ -106,22 +90,14 @@ class DesignReviewTest {
 
     @Test
     void aHiddenClockIsFound() {
-        assertFinds(
-                Principle.INJECTED_INPUTS,
-                3,
-                "Use now, which the method gets.",
-                """
+        assertFinds(Principle.INJECTED_INPUTS, 3, "Use now, which the method gets.", """
                 class Lot {
                     boolean isLate(Deadline due, Instant now) {
                         return due.isBefore(Instant.now());
                     }
                 }
                 """);
-        assertFinds(
-                Principle.INJECTED_INPUTS,
-                2,
-                "InstantSource",
-                """
+        assertFinds(Principle.INJECTED_INPUTS, 2, "InstantSource", """
                 class Lot {
                     private final long opened = System.currentTimeMillis();
                 }
@@ -130,11 +106,7 @@ class DesignReviewTest {
 
     @Test
     void aHiddenRandomSourceIsFound() {
-        assertFinds(
-                Principle.INJECTED_INPUTS,
-                3,
-                "Collections.shuffle()",
-                """
+        assertFinds(Principle.INJECTED_INPUTS, 3, "Collections.shuffle()", """
                 class Deck {
                     void shuffle(List<Card> cards) {
                         Collections.shuffle(cards);
@@ -145,20 +117,12 @@ class DesignReviewTest {
 
     @Test
     void moneyInFloatingPointIsFound() {
-        assertFinds(
-                Principle.EXACT_MONEY,
-                2,
-                "hourlyFee() returns",
-                """
+        assertFinds(Principle.EXACT_MONEY, 2, "hourlyFee() returns", """
                 class Prices {
                     double hourlyFee() { return 2.5; }
                 }
                 """);
-        assertFinds(
-                Principle.EXACT_MONEY,
-                2,
-                "prices is",
-                """
+        assertFinds(Principle.EXACT_MONEY, 2, "prices is", """
                 class Prices {
                     private final Map<String, Double> prices = new HashMap<>();
                 }
@@ -167,11 +131,7 @@ class DesignReviewTest {
 
     @Test
     void anIgnoredCallIsFound() {
-        assertFinds(
-                Principle.LISKOV,
-                7,
-                "Ostrich refuses fly(), which Bird promises.",
-                """
+        assertFinds(Principle.LISKOV, 7, "Ostrich refuses fly(), which Bird promises.", """
                 class Bird {
                     private int height;
                     void fly() { height++; }
@@ -185,11 +145,7 @@ class DesignReviewTest {
 
     @Test
     void aFatInterfaceIsFound() {
-        assertFinds(
-                Principle.INTERFACE_SEGREGATION,
-                8,
-                "Robot ignores eat(), which Worker promises.",
-                """
+        assertFinds(Principle.INTERFACE_SEGREGATION, 8, "Robot ignores eat(), which Worker promises.", """
                 interface Worker { void work(); void eat(); }
                 class Human implements Worker {
                     public void work() { IO.println("working"); }
@@ -225,11 +181,7 @@ class DesignReviewTest {
 
     @Test
     void repeatedChecksOfATypeAreFound() {
-        assertFinds(
-                Principle.OPEN_CLOSED,
-                3,
-                "A new Size changes price() and label().",
-                """
+        assertFinds(Principle.OPEN_CLOSED, 3, "A new Size changes price() and label().", """
                 class Prices {
                     int price(Size size) {
                         if (size == Size.SMALL) {
@@ -250,11 +202,7 @@ class DesignReviewTest {
 
     @Test
     void aChainOfInstanceofIsFound() {
-        assertFinds(
-                Principle.OPEN_CLOSED,
-                6,
-                "area() asks for Circle and Square, so a new Shape changes it.",
-                """
+        assertFinds(Principle.OPEN_CLOSED, 6, "area() asks for Circle and Square, so a new Shape changes it.", """
                 interface Shape {}
                 record Circle(int radius) implements Shape {}
                 record Square(int side) implements Shape {}
@@ -304,11 +252,7 @@ class DesignReviewTest {
 
     @Test
     void parallelCollectionsAreFound() {
-        assertFinds(
-                Principle.SINGLE_RESPONSIBILITY,
-                2,
-                "names, floors and busy are parallel collections.",
-                """
+        assertFinds(Principle.SINGLE_RESPONSIBILITY, 2, "names, floors and busy are parallel collections.", """
                 class Cars {
                     private final List<String> names = new ArrayList<>();
                     private final int[] floors = new int[9];
@@ -328,18 +272,13 @@ class DesignReviewTest {
 
     @Test
     void repeatedCodeIsFound() {
-        String copied =
-                """
+        String copied = """
                 int price = 5 * hours;
                 if (hours > 24) { price = 100; }
                 if (hours < 1) { price = 0; }
                 if (weekend) { price += 2; }
                 """;
-        assertFinds(
-                Principle.REPETITION,
-                10,
-                "7 statements in reserve() are copies from park().",
-                """
+        assertFinds(Principle.REPETITION, 10, "7 statements in reserve() are copies from park().", """
                 class Lot {
                     int park(int hours, boolean weekend) {
                         %s
@@ -350,8 +289,8 @@ class DesignReviewTest {
                         return price + 1;
                     }
                 }
-                """
-                        .formatted(copied.strip(), copied.strip()));
+                """.formatted(
+                        copied.strip(), copied.strip()));
     }
 
     @Test
@@ -361,22 +300,14 @@ class DesignReviewTest {
                 2,
                 "Every class can change Spot.taken.",
                 "class Spot {\n    public boolean taken;\n}");
-        assertFinds(
-                Principle.ENCAPSULATION,
-                4,
-                "Return List.copyOf(…).",
-                """
+        assertFinds(Principle.ENCAPSULATION, 4, "Return List.copyOf(…).", """
                 class Hand {
                     private final List<Card> cards = new ArrayList<>();
                     void add(Card card) { cards.add(card); }
                     List<Card> cards() { return cards; }
                 }
                 """);
-        assertFinds(
-                Principle.ENCAPSULATION,
-                4,
-                "Copy items in the constructor.",
-                """
+        assertFinds(Principle.ENCAPSULATION, 4, "Copy items in the constructor.", """
                 class Kiosk implements Shop {
                     private final List<Item> items;
                     Kiosk(List<Item> items) {
@@ -389,11 +320,7 @@ class DesignReviewTest {
 
     @Test
     void aConcreteTypeInsteadOfItsInterfaceIsFound() {
-        assertFinds(
-                Principle.DEPENDENCY_INVERSION,
-                4,
-                "Declare policy as Policy.",
-                """
+        assertFinds(Principle.DEPENDENCY_INVERSION, 4, "Declare policy as Policy.", """
                 interface Policy { int price(int hours); }
                 class Hourly implements Policy { public int price(int hours) { return 4 * hours; } }
                 class Lot {
@@ -406,9 +333,7 @@ class DesignReviewTest {
 
     @Test
     void threeFindingsAreEnough() {
-        assertThat(
-                        review(
-                                """
+        assertThat(review("""
                                 class Store {
                                     public double price = Math.random();
                                     public double fee = System.nanoTime();
@@ -423,17 +348,12 @@ class DesignReviewTest {
                                 }
                                 """))
                 .extracting(Finding::principle)
-                .containsExactly(
-                        Principle.ENCAPSULATION, Principle.INJECTED_INPUTS, Principle.EXACT_MONEY);
+                .containsExactly(Principle.ENCAPSULATION, Principle.INJECTED_INPUTS, Principle.EXACT_MONEY);
     }
 
     @Test
     void manyComparisonsDontMakeCodeTooDeep() {
-        assertThat(
-                        review(
-                                "class A { public int a; boolean b = "
-                                        + "a < 1 || ".repeat(60)
-                                        + "false; }"))
+        assertThat(review("class A { public int a; boolean b = " + "a < 1 || ".repeat(60) + "false; }"))
                 .hasSize(1);
     }
 
@@ -441,7 +361,8 @@ class DesignReviewTest {
     void codeThatNobodyCanReadGetsNoReview() {
         assertThat(review("class Broken { public int a; nonsense }")).isEmpty();
         assertThat(review("class Deep { int a = " + "(".repeat(50_000) + "; }")).isEmpty();
-        assertThat(review("class Deep { Object a = b" + ".c()".repeat(12_000) + "; }")).isEmpty();
+        assertThat(review("class Deep { Object a = b" + ".c()".repeat(12_000) + "; }"))
+                .isEmpty();
         assertThat(review("class Deep { void a() " + "{".repeat(50) + "}".repeat(51) + "}"))
                 .isEmpty();
         assertThat(review("class Long { public int a; }" + " ".repeat(70_000))).isEmpty();

@@ -49,10 +49,7 @@ class FairReviewTest {
     ///   `DriverRepositoryImpl`, while the next one has an interface.
     /// - CardTable: all its fields are static.
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     getters-and-setters | parking-lot       | 4 | ParkingSpot.java:3 BEHAVIOR, ParkingLot.java:21 ENCAPSULATION, ParkingLot.java:66 EXACT_MONEY
                     strategies          | hotel-reservation | 4 | ''
                     states              | vending-machine   | 4 | VendingMachine.java:8 ENCAPSULATION
@@ -61,8 +58,8 @@ class FairReviewTest {
                     static-fields       | deck-of-cards     | 1 | CardTable.java:7 STATIC_STATE
                     copied-parameter    | vending-machine   | 1 | ''
                     """)
-    void differentCandidatesGetFairReviews(
-            String candidate, String design, int stage, String expected) throws IOException {
+    void differentCandidatesGetFairReviews(String candidate, String design, int stage, String expected)
+            throws IOException {
         var files = new TreeMap<String, String>();
         Path folder = Path.of("src/test/resources/onsite/objects/review/candidates", candidate);
         try (var all = Files.list(folder)) {
@@ -70,11 +67,10 @@ class FairReviewTest {
                 files.put(file.getFileName().toString(), Files.readString(file));
             }
         }
-        Map<String, String> given =
-                Objects.requireNonNull(DESIGNS.get(new Slug(design)))
-                        .stages()
-                        .get(stage - 1)
-                        .given();
+        Map<String, String> given = Objects.requireNonNull(DESIGNS.get(new Slug(design)))
+                .stages()
+                .get(stage - 1)
+                .given();
 
         assertThat(places(DesignReview.of(files, given)).stream().collect(joining(", ")))
                 .isEqualTo(expected);

@@ -17,8 +17,7 @@ import onsite.simulation.run.Visits;
 /// @param visits what happened at the component in that part
 /// @param capacity requests per second that the component can serve
 /// @param group the component, and those that share its load
-public record Bottleneck(
-        Component component, Report phase, Visits visits, double capacity, Group group) {
+public record Bottleneck(Component component, Report phase, Visits visits, double capacity, Group group) {
     static final double FULL = 0.95;
 
     /// Seconds.
@@ -26,23 +25,18 @@ public record Bottleneck(
 
     /// Looks at the worst part of the run, or at the busiest one if the objective was met.
     public static Bottleneck of(Run run) {
-        Report phase =
-                run.misses().stream()
-                        .map(Miss::phase)
-                        .findFirst()
-                        .orElseGet(() ->
-                                run.phases().stream()
-                                        .max(Comparator.comparingDouble(Bottleneck::busiest))
-                                        .orElseThrow());
+        Report phase = run.misses().stream()
+                .map(Miss::phase)
+                .findFirst()
+                .orElseGet(() -> run.phases().stream()
+                        .max(Comparator.comparingDouble(Bottleneck::busiest))
+                        .orElseThrow());
         Architecture now = run.architecture().at(phase.from());
         Component component = find(now, phase);
-        double capacity = component.servers() / Math.max(1e-12, component.service().mean());
+        double capacity =
+                component.servers() / Math.max(1e-12, component.service().mean());
         return new Bottleneck(
-                component,
-                phase,
-                phase.component(component.name()),
-                capacity,
-                Group.of(now, phase, component.name()));
+                component, phase, phase.component(component.name()), capacity, Group.of(now, phase, component.name()));
     }
 
     /// Whether it was busy all the time.
@@ -62,22 +56,18 @@ public record Bottleneck(
     /// or the busiest.
     private static Component find(Architecture now, Report phase) {
         List<Component> callersFirst = Demand.of(now).callersFirst();
-        Optional<Component> last =
-                callersFirst.reversed().stream()
-                        .filter(each -> Group.of(now, phase, each.name()).busy() > FULL)
-                        .findFirst();
-        return last.orElseGet(() ->
-                callersFirst.stream()
-                        .max(
-                                Comparator.<Component>comparingDouble(
-                                                each -> phase.component(each.name()).refused())
-                                        .thenComparingDouble(
-                                                each -> noticeable(phase.component(each.name())))
-                                        .thenComparingDouble(
-                                                each -> Group.of(now, phase, each.name()).busy())
-                                        .thenComparingDouble(
-                                                each -> phase.component(each.name()).utilization()))
-                        .orElseThrow());
+        Optional<Component> last = callersFirst.reversed().stream()
+                .filter(each -> Group.of(now, phase, each.name()).busy() > FULL)
+                .findFirst();
+        return last.orElseGet(() -> callersFirst.stream()
+                .max(Comparator.<Component>comparingDouble(
+                                each -> phase.component(each.name()).refused())
+                        .thenComparingDouble(each -> noticeable(phase.component(each.name())))
+                        .thenComparingDouble(
+                                each -> Group.of(now, phase, each.name()).busy())
+                        .thenComparingDouble(
+                                each -> phase.component(each.name()).utilization()))
+                .orElseThrow());
     }
 
     /// The mean wait in seconds, or 0 if nobody would notice it.

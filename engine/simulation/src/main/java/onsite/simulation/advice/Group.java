@@ -34,10 +34,9 @@ public record Group(List<String> names, double busy, double offered) {
         List<String> names = balanced(now, name);
         Visits own = phase.component(name);
         if (names.size() < 2 || own.rejected() > 0 || now.component(name).servers() == 0) {
-            double offered =
-                    own.arrivalRate() == 0
-                            ? 0
-                            : own.utilization() / (1 - own.rejectedShare().value());
+            double offered = own.arrivalRate() == 0
+                    ? 0
+                    : own.utilization() / (1 - own.rejectedShare().value());
             return new Group(List.of(name), own.utilization(), offered);
         }
         double servers = 0;
@@ -51,16 +50,13 @@ public record Group(List<String> names, double busy, double offered) {
 
     /// Empty unless all its requests come from balancers that choose among the same components.
     private static List<String> balanced(Architecture now, String name) {
-        List<List<String>> choices =
-                now.components().values().stream()
-                        .flatMap(Group::steps)
-                        .filter(step -> targets(step).contains(name))
-                        .map(step ->
-                                step instanceof Step.Choice choice && choice.leastBusy()
-                                        ? targets(step)
-                                        : List.<String>of())
-                        .distinct()
-                        .toList();
+        List<List<String>> choices = now.components().values().stream()
+                .flatMap(Group::steps)
+                .filter(step -> targets(step).contains(name))
+                .map(step ->
+                        step instanceof Step.Choice choice && choice.leastBusy() ? targets(step) : List.<String>of())
+                .distinct()
+                .toList();
         boolean isEntry = now.requests().stream().anyMatch(kind -> kind.entry().equals(name));
         return choices.size() == 1 && !isEntry ? choices.getFirst() : List.of();
     }

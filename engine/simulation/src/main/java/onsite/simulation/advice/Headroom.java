@@ -28,8 +28,7 @@ public record Headroom(Group group, double factor) {
         Bottleneck bottleneck = Bottleneck.of(run);
         Architecture now = run.architecture().at(bottleneck.phase().from());
         boolean steady =
-                now.requests().stream()
-                        .allMatch(kind -> kind.load() instanceof Load.Open open && open.isSteady());
+                now.requests().stream().allMatch(kind -> kind.load() instanceof Load.Open open && open.isSteady());
         if (!steady || bottleneck.isFull()) {
             return Optional.empty();
         }
@@ -44,7 +43,8 @@ public record Headroom(Group group, double factor) {
             if (busiest.offered() >= FULL) {
                 full = tenths;
                 boolean isFirst = found.isEmpty();
-                Group present = Group.of(now, bottleneck.phase(), busiest.names().getFirst());
+                Group present =
+                        Group.of(now, bottleneck.phase(), busiest.names().getFirst());
                 found = Optional.of(new Headroom(present, tenths / 10.0));
                 guess = isFirst ? Math.floor(0.95 * full) : (room + full) / 2.0;
             } else {

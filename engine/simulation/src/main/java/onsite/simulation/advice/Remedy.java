@@ -52,10 +52,9 @@ public record Remedy(List<String> changes, Run run) {
         List<Tweak> forgiving = Tweak.forgiving(run);
         for (Tweak each : Stream.concat(relieving.stream(), forgiving.stream()).toList()) {
             Architecture changed = each.change().apply(unlimited);
-            Optional<Remedy> found =
-                    Trial.run(changed).meetsObjectives()
-                            ? affordable(old, changed, List.of(each.words()))
-                            : Optional.empty();
+            Optional<Remedy> found = Trial.run(changed).meetsObjectives()
+                    ? affordable(old, changed, List.of(each.words()))
+                    : Optional.empty();
             if (found.isPresent()) {
                 return found;
             }
@@ -104,17 +103,14 @@ public record Remedy(List<String> changes, Run run) {
     ///
     /// @param enough meets the objective, whatever it costs
     /// @param words for the changes that aren't about servers
-    private static Optional<Remedy> affordable(
-            Architecture old, Architecture enough, List<String> words) {
+    private static Optional<Remedy> affordable(Architecture old, Architecture enough, List<String> words) {
         Architecture now = enough;
         double budget = old.budget().orElse(Double.POSITIVE_INFINITY);
-        List<Component> expensive =
-                enough.components().values().stream()
-                        .filter(each -> each.cost().orElse(0.0) > 0)
-                        .sorted(
-                                Comparator.comparingDouble(
-                                        (Component each) -> -each.cost().orElse(0.0)))
-                        .toList();
+        List<Component> expensive = enough.components().values().stream()
+                .filter(each -> each.cost().orElse(0.0) > 0)
+                .sorted(Comparator.comparingDouble(
+                        (Component each) -> -each.cost().orElse(0.0)))
+                .toList();
         for (Component each : expensive) {
             if (now.cost().orElse(0.0) > budget) {
                 now = smallest(now, each.name(), 0);
@@ -145,7 +141,8 @@ public record Remedy(List<String> changes, Run run) {
         if (group.names().size() > 1) {
             return group.busy() > BUSY_MAX;
         }
-        double measured = last.component(name).arrivalRate() * component.service().mean();
+        double measured =
+                last.component(name).arrivalRate() * component.service().mean();
         double expected = end.isSteady() ? Demand.of(end).busyServers(component) : 0;
         return Math.max(measured, expected) > BUSY_MAX * component.servers();
     }
@@ -156,10 +153,7 @@ public record Remedy(List<String> changes, Run run) {
         int plenty = enough.component(name).machines();
         while (plenty - tooFew > 1) {
             int middle = (tooFew + plenty) >>> 1;
-            boolean meets =
-                    holds(
-                            Trial.run(withMachines(enough, enough.component(name), middle)),
-                            Set.of(name));
+            boolean meets = holds(Trial.run(withMachines(enough, enough.component(name), middle)), Set.of(name));
             if (meets) {
                 plenty = middle;
             } else {
@@ -170,20 +164,17 @@ public record Remedy(List<String> changes, Run run) {
     }
 
     /// A full run has more time to fail than a trial, and may need a bit more.
-    private static Optional<Remedy> confirmed(
-            Architecture old, Architecture found, List<String> words) {
+    private static Optional<Remedy> confirmed(Architecture old, Architecture found, List<String> words) {
         Architecture now = found;
         double budget = old.budget().orElse(Double.POSITIVE_INFINITY);
         for (int step = 0; step < CONFIRMATIONS_MAX && now.cost().orElse(0.0) <= budget; step++) {
             Run run = Simulation.run(now);
-            Set<String> names =
-                    resized(old, now).stream()
-                            .map(Component::name)
-                            .collect(Collectors.toCollection(LinkedHashSet::new));
+            Set<String> names = resized(old, now).stream()
+                    .map(Component::name)
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
             if (holds(run, names)) {
                 List<String> changes = new ArrayList<>(words);
-                resized(old, now)
-                        .forEach(each -> changes.add(words(old.component(each.name()), each)));
+                resized(old, now).forEach(each -> changes.add(words(old.component(each.name()), each)));
                 return Optional.of(new Remedy(changes, run));
             }
             Component tight = now.component(toGrow(run, names));
@@ -209,10 +200,6 @@ public record Remedy(List<String> changes, Run run) {
 
     private static String words(Component old, Component changed) {
         return "%s: %,d %s instead of %,d"
-                .formatted(
-                        old.name(),
-                        changed.servers(),
-                        changed.servers() == 1 ? "server" : "servers",
-                        old.servers());
+                .formatted(old.name(), changed.servers(), changed.servers() == 1 ? "server" : "servers", old.servers());
     }
 }

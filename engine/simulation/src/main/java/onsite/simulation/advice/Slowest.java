@@ -23,17 +23,17 @@ public record Slowest(String component, double calls, double waiting, double wor
         Architecture way = way(architecture.at(miss.phase().from()), miss);
         Demand demand = Demand.of(way);
         double planned = Math.max(1e-12, demand.rate(miss.request().entry()));
-        double sent = Math.max(1e-12, miss.phase().request(miss.request().name()).sent());
+        double sent =
+                Math.max(1e-12, miss.phase().request(miss.request().name()).sent());
         return demand.callersFirst().stream()
                 .map(each -> {
                     Visits visits = miss.phase().component(each.name());
                     // Arithmetic doesn't know what a cache with keys holds back.
-                    double calls =
-                            Math.min(
-                                    demand.rate(each.name()) / planned,
-                                    visits.arrivalRate() / sent);
-                    double waiting = visits.throughput() == 0 ? 0 : visits.meanWait().value();
-                    return new Slowest(each.name(), calls, waiting, each.service().mean());
+                    double calls = Math.min(demand.rate(each.name()) / planned, visits.arrivalRate() / sent);
+                    double waiting =
+                            visits.throughput() == 0 ? 0 : visits.meanWait().value();
+                    return new Slowest(
+                            each.name(), calls, waiting, each.service().mean());
                 })
                 .max(Comparator.comparingDouble(each -> each.weight(way)))
                 .orElseThrow();
@@ -45,30 +45,22 @@ public record Slowest(String component, double calls, double waiting, double wor
     }
 
     private double weight(Architecture way) {
-        double patience =
-                way.components().values().stream()
-                        .flatMap(Component::allCalls)
-                        .filter(call -> call.to().equals(component))
-                        .mapToDouble(call -> call.patience().timeout())
-                        .max()
-                        .orElse(Double.POSITIVE_INFINITY);
+        double patience = way.components().values().stream()
+                .flatMap(Component::allCalls)
+                .filter(call -> call.to().equals(component))
+                .mapToDouble(call -> call.patience().timeout())
+                .max()
+                .orElse(Double.POSITIVE_INFINITY);
         return Math.min(seconds(), patience) * (calls < RARE ? calls : Math.max(1, calls));
     }
 
     /// Only the requests that missed, and only the calls that add to their time.
     private static Architecture way(Architecture now, Miss miss) {
-        boolean background =
-                miss.measure() == Miss.Measure.DONE || miss.measure() == Miss.Measure.BACKLOG;
+        boolean background = miss.measure() == Miss.Measure.DONE || miss.measure() == Miss.Measure.BACKLOG;
         var components = new LinkedHashMap<>(now.components());
         components.replaceAll((_, each) -> each.withCalls(call -> counted(call, background)));
         return new Architecture(
-                List.of(miss.request()),
-                components,
-                List.of(),
-                now.warmup(),
-                now.duration(),
-                now.seed(),
-                now.budget());
+                List.of(miss.request()), components, List.of(), now.warmup(), now.duration(), now.seed(), now.budget());
     }
 
     private static Call counted(Call call, boolean background) {

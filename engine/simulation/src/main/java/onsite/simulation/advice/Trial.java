@@ -22,18 +22,17 @@ final class Trial {
 
     /// Just long enough to see how busy everything is under a steady load.
     static Run brief(Architecture steady) {
-        double seconds = Math.min(steady.duration(), VISITS / 3 / Demand.of(steady).total());
-        double slowest =
-                steady.components().values().stream()
-                        .mapToDouble(each -> each.service().mean())
-                        .sum();
-        return Simulation.run(
-                steady.during(
-                        List.of(),
-                        isCold(steady)
-                                ? Math.min(steady.warmup(), VISITS / Demand.of(steady).total())
-                                : Math.max(seconds / 4, 5 * slowest),
-                        Math.max(seconds, 5 * slowest)));
+        double seconds =
+                Math.min(steady.duration(), VISITS / 3 / Demand.of(steady).total());
+        double slowest = steady.components().values().stream()
+                .mapToDouble(each -> each.service().mean())
+                .sum();
+        return Simulation.run(steady.during(
+                List.of(),
+                isCold(steady)
+                        ? Math.min(steady.warmup(), VISITS / Demand.of(steady).total())
+                        : Math.max(seconds / 4, 5 * slowest),
+                Math.max(seconds, 5 * slowest)));
     }
 
     /// Whether it has a cache that has to fill up first.
@@ -47,31 +46,22 @@ final class Trial {
         Architecture whole = architecture.withSeed(architecture.seed() + 1);
         double enough = VISITS / Demand.of(whole).total();
         boolean steady =
-                whole.requests().stream()
-                        .allMatch(kind ->
-                                !(kind.load() instanceof Load.Open open) || open.isSteady());
+                whole.requests().stream().allMatch(kind -> !(kind.load() instanceof Load.Open open) || open.isSteady());
         if (!steady || whole.duration() + whole.warmup() <= enough) {
             return Simulation.run(whole);
         }
         double first = whole.events().stream().mapToDouble(Change::at).min().orElse(0);
-        double last =
-                whole.events().stream()
-                        .mapToDouble(each ->
-                                Double.isInfinite(each.lasts())
-                                        ? each.at()
-                                        : each.at() + each.lasts())
-                        .max()
-                        .orElse(0);
+        double last = whole.events().stream()
+                .mapToDouble(each -> Double.isInfinite(each.lasts()) ? each.at() : each.at() + each.lasts())
+                .max()
+                .orElse(0);
         double skipped = Math.max(0, first - SECONDS_BEFORE);
-        double duration =
-                whole.events().isEmpty()
-                        ? enough
-                        : Math.max(enough, last - skipped + SECONDS_AFTER);
-        List<Change> events = whole.events().stream().map(each -> each.earlier(skipped)).toList();
-        return Simulation.run(
-                whole.during(
-                        events,
-                        isCold(whole) ? whole.warmup() : Math.min(whole.warmup(), SECONDS_BEFORE),
-                        Math.min(duration, whole.duration() - skipped)));
+        double duration = whole.events().isEmpty() ? enough : Math.max(enough, last - skipped + SECONDS_AFTER);
+        List<Change> events =
+                whole.events().stream().map(each -> each.earlier(skipped)).toList();
+        return Simulation.run(whole.during(
+                events,
+                isCold(whole) ? whole.warmup() : Math.min(whole.warmup(), SECONDS_BEFORE),
+                Math.min(duration, whole.duration() - skipped)));
     }
 }

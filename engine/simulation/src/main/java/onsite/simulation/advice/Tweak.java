@@ -41,8 +41,7 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
                 .limit(1)
                 .flatMap(miss -> {
                     Architecture now = run.architecture().at(miss.phase().from());
-                    return Stream.of(
-                            longerQueues(now, miss), longerTimeouts(now, miss), retries(now));
+                    return Stream.of(longerQueues(now, miss), longerTimeouts(now, miss), retries(now));
                 })
                 .flatMap(Optional::stream)
                 .toList();
@@ -53,7 +52,8 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
         if (old.requests().stream().anyMatch(kind -> kind.patience().retries() > 0)) {
             who.add("clients");
         }
-        who.addAll(names(old, each -> each.allCalls().anyMatch(it -> it.patience().retries() > 0)));
+        who.addAll(names(
+                old, each -> each.allCalls().anyMatch(it -> it.patience().retries() > 0)));
         return naming(who, "no retries by %s", it -> it.withPatience(Patience::withoutRetries));
     }
 
@@ -65,9 +65,7 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
     }
 
     private static Component coalesced(Component old) {
-        return old.cache().orElse(null) instanceof Cache.Keys keys
-                ? old.with(keys.coalesced())
-                : old;
+        return old.cache().orElse(null) instanceof Cache.Keys keys ? old.with(keys.coalesced()) : old;
     }
 
     /// For answers that callers can do without.
@@ -81,21 +79,15 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
 
     /// Nobody can change a third party's queue.
     private static Optional<Tweak> longerQueues(Architecture now, Miss miss) {
-        var longer =
-                new Settings(
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(QUEUE),
-                        Optional.empty());
+        var longer = new Settings(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(QUEUE), Optional.empty());
         return ofParts(
                 names(
                         now,
-                        each ->
-                                each.queue() < QUEUE
-                                        && !each.kind().equals(Optional.of(Kind.EXTERNAL))
-                                        && miss.phase().component(each.name()).rejected() > 0
-                                        && hasRoom(now, miss, each.name())),
+                        each -> each.queue() < QUEUE
+                                && !each.kind().equals(Optional.of(Kind.EXTERNAL))
+                                && miss.phase().component(each.name()).rejected() > 0
+                                && hasRoom(now, miss, each.name())),
                 "queue: " + QUEUE + " for %s, so that requests can wait for a server",
                 longer::appliedTo);
     }
@@ -106,11 +98,10 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
         double seconds = Double.isInfinite(allowed) ? 1 : allowed;
         return ofCalls(
                 now,
-                call ->
-                        call.patience().required()
-                                && call.patience().timeout() < seconds
-                                && miss.phase().component(call.to()).timedOut() > 0
-                                && hasRoom(now, miss, call.to()),
+                call -> call.patience().required()
+                        && call.patience().timeout() < seconds
+                        && miss.phase().component(call.to()).timedOut() > 0
+                        && hasRoom(now, miss, call.to()),
                 String.format(Locale.ROOT, "a timeout of %.0f ms for calls to %%s", 1000 * seconds),
                 patience -> patience.within(seconds));
     }
@@ -118,10 +109,9 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
     private static Optional<Tweak> retries(Architecture now) {
         return ofCalls(
                 now,
-                call ->
-                        call.patience().required()
-                                && call.patience().retries() < RETRIES
-                                && now.component(call.to()).errors() > 0,
+                call -> call.patience().required()
+                        && call.patience().retries() < RETRIES
+                        && now.component(call.to()).errors() > 0,
                 "retries: " + RETRIES + " for calls to %s, if they're safe to repeat",
                 patience -> patience.withRetries(RETRIES));
     }
@@ -131,31 +121,30 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
     }
 
     private static List<String> names(Architecture in, Predicate<Component> which) {
-        return in.components().values().stream().filter(which).map(Component::name).toList();
+        return in.components().values().stream()
+                .filter(which)
+                .map(Component::name)
+                .toList();
     }
 
-    private static Optional<Tweak> ofParts(
-            List<String> names, String words, UnaryOperator<Component> change) {
+    private static Optional<Tweak> ofParts(List<String> names, String words, UnaryOperator<Component> change) {
         return naming(names, words, old -> changed(old, names, change));
     }
 
     private static Optional<Tweak> ofCalls(
             Architecture in, Predicate<Call> which, String words, UnaryOperator<Patience> change) {
-        List<String> called =
-                in.components().values().stream()
-                        .flatMap(Component::allCalls)
-                        .filter(which)
-                        .map(Call::to)
-                        .distinct()
-                        .toList();
+        List<String> called = in.components().values().stream()
+                .flatMap(Component::allCalls)
+                .filter(which)
+                .map(Call::to)
+                .distinct()
+                .toList();
         List<String> callers = names(in, each -> each.allCalls().anyMatch(which));
-        UnaryOperator<Call> each =
-                call -> which.test(call) ? call.with(change.apply(call.patience())) : call;
+        UnaryOperator<Call> each = call -> which.test(call) ? call.with(change.apply(call.patience())) : call;
         return naming(called, words, old -> changed(old, callers, it -> it.withCalls(each)));
     }
 
-    private static Architecture changed(
-            Architecture old, List<String> names, UnaryOperator<Component> change) {
+    private static Architecture changed(Architecture old, List<String> names, UnaryOperator<Component> change) {
         Architecture now = old;
         for (String name : names) {
             now = now.with(change.apply(now.component(name)));
@@ -165,8 +154,7 @@ record Tweak(String words, UnaryOperator<Architecture> change) {
 
     /// @param words with `%s` for the names
     /// @return empty if there's nothing to change
-    private static Optional<Tweak> naming(
-            List<String> names, String words, UnaryOperator<Architecture> change) {
+    private static Optional<Tweak> naming(List<String> names, String words, UnaryOperator<Architecture> change) {
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Tweak(words.replace("%s", Group.listed(names)), change));

@@ -54,8 +54,7 @@ public record Architecture(
     }
 
     public Architecture withoutBudget() {
-        return new Architecture(
-                requests, components, events, warmup, duration, seed, Optional.empty());
+        return new Architecture(requests, components, events, warmup, duration, seed, Optional.empty());
     }
 
     /// With another patience of clients and components.
@@ -63,7 +62,9 @@ public record Architecture(
         var changed = new LinkedHashMap<>(components);
         changed.replaceAll((_, each) -> each.withPatience(change));
         return new Architecture(
-                requests.stream().map(each -> each.with(change.apply(each.patience()))).toList(),
+                requests.stream()
+                        .map(each -> each.with(change.apply(each.patience())))
+                        .toList(),
                 changed,
                 events,
                 warmup,
@@ -84,11 +85,10 @@ public record Architecture(
             }
             switch (each) {
                 case Change.Setting setting ->
-                        now.computeIfPresent(
-                                setting.component(), (_, old) -> setting.settings().appliedTo(old));
+                    now.computeIfPresent(
+                            setting.component(), (_, old) -> setting.settings().appliedTo(old));
                 case Change.Traffic load ->
-                        traffic.replaceAll(
-                                kind -> load.isFor(kind.name()) ? kind.times(load.factor()) : kind);
+                    traffic.replaceAll(kind -> load.isFor(kind.name()) ? kind.times(load.factor()) : kind);
                 case Change.Flush _, Change.Jobs _ -> {
                     // These are over at once.
                 }
@@ -101,10 +101,8 @@ public record Architecture(
     /// up.
     public boolean isSteady() {
         return events.isEmpty()
-                && requests.stream()
-                        .allMatch(kind -> kind.load() instanceof Load.Open open && open.isSteady())
-                && components.values().stream()
-                        .noneMatch(each -> each.cache().orElse(null) instanceof Cache.Keys);
+                && requests.stream().allMatch(kind -> kind.load() instanceof Load.Open open && open.isSteady())
+                && components.values().stream().noneMatch(each -> each.cache().orElse(null) instanceof Cache.Keys);
     }
 
     /// Dollars per month for all machines; empty if the price of any component isn't known.

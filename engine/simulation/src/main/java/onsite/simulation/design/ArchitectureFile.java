@@ -49,12 +49,10 @@ public final class ArchitectureFile {
     /// decides about load, speeds and events, so the text can omit them.
     ///
     /// @param kinds the names of the kinds of request; each gets one request a second
-    public static Optional<Architecture> sketch(
-            String text, List<String> kinds, Mistakes mistakes) {
+    public static Optional<Architecture> sketch(String text, List<String> kinds, Mistakes mistakes) {
         var file = new ArchitectureFile(kinds);
         Optional<Architecture> architecture =
-                YamlFile.read(text, "an architecture", KEYS, file.mistakes)
-                        .flatMap(file::architecture);
+                YamlFile.read(text, "an architecture", KEYS, file.mistakes).flatMap(file::architecture);
         file.found.stream()
                 .distinct()
                 .sorted(Comparator.comparingInt(Mistake::line))
@@ -80,8 +78,7 @@ public final class ArchitectureFile {
             }
         });
 
-        Objective usual =
-                at(values, "objective").map(LoadReader::objective).orElse(Objective.KEEP_UP);
+        Objective usual = at(values, "objective").map(LoadReader::objective).orElse(Objective.KEEP_UP);
         var traffic = new LoadReader(calls, drawn.keySet(), at(values, "entry"), usual);
         List<RequestKind> requests = new ArrayList<>();
         loads.forEach((name, value) -> {
@@ -95,24 +92,20 @@ public final class ArchitectureFile {
         return isSketch ? sketched(values, components) : timed(values, requests, components, loads);
     }
 
-    private Optional<Architecture> sketched(
-            Map<String, YamlValue> values, SequencedMap<String, Component> components) {
+    private Optional<Architecture> sketched(Map<String, YamlValue> values, SequencedMap<String, Component> components) {
         Set<String> names = entries(values, "components").keySet();
         Map<String, YamlValue> own =
                 at(values, "requests").flatMap(each -> each.entries(given)).orElse(Map.of());
         var load = new Load.Open(1, true, Optional.empty(), Optional.empty());
         List<RequestKind> requests = new ArrayList<>();
         for (String kind : given) {
-            String entry =
-                    at(entries(own, kind), "entry")
-                            .or(() -> at(values, "entry"))
-                            .flatMap(name -> Keys.known(name, names, "component"))
-                            .orElseGet(() -> names.stream().findFirst().orElse(""));
+            String entry = at(entries(own, kind), "entry")
+                    .or(() -> at(values, "entry"))
+                    .flatMap(name -> Keys.known(name, names, "component"))
+                    .orElseGet(() -> names.stream().findFirst().orElse(""));
             requests.add(new RequestKind(kind, load, entry, Patience.ENDLESS, Objective.KEEP_UP));
         }
-        return Optional.of(
-                        new Architecture(
-                                requests, components, List.of(), 0, 1, 1, Optional.empty()))
+        return Optional.of(new Architecture(requests, components, List.of(), 0, 1, 1, Optional.empty()))
                 .filter(_ -> found.isEmpty());
     }
 
@@ -131,17 +124,15 @@ public final class ArchitectureFile {
         }
         int seed = run.map(keys -> keys.whole("seed", 1, 0, Integer.MAX_VALUE)).orElse(1);
         var events = new EventReader(components, drawn.keySet(), loads.keySet(), duration);
-        List<Change> changes =
-                new Keys(values)
-                        .list("events").stream()
-                                .flatMap(value -> events.read(value).stream())
-                                .toList();
+        List<Change> changes = new Keys(values)
+                .list("events").stream()
+                        .flatMap(value -> events.read(value).stream())
+                        .toList();
         Optional<Double> budget = new Keys(values).read("budget", Units::dollars);
         if (!found.isEmpty()) {
             return Optional.empty();
         }
-        var architecture =
-                new Architecture(requests, components, changes, warmup, duration, seed, budget);
+        var architecture = new Architecture(requests, components, changes, warmup, duration, seed, budget);
         refuseEndless(architecture, at(values, "run"));
         return Optional.of(architecture).filter(_ -> found.isEmpty());
     }
@@ -181,10 +172,7 @@ public final class ArchitectureFile {
     }
 
     private static void follow(
-            String name,
-            Map<String, List<CallReader.Arrow>> from,
-            List<String> path,
-            Set<String> done) {
+            String name, Map<String, List<CallReader.Arrow>> from, List<String> path, Set<String> done) {
         if (done.contains(name)) {
             return;
         }
@@ -195,12 +183,11 @@ public final class ArchitectureFile {
                 follow(arrow.to(), from, path, done);
             } else {
                 arrow.value()
-                        .mistake(
-                                String.join(" → ", path.subList(start, path.size()))
-                                        + " → "
-                                        + arrow.to()
-                                        + " is a cycle, so requests would never end: remove a"
-                                        + " call");
+                        .mistake(String.join(" → ", path.subList(start, path.size()))
+                                + " → "
+                                + arrow.to()
+                                + " is a cycle, so requests would never end: remove a"
+                                + " call");
             }
         }
         path.removeLast();
@@ -214,10 +201,8 @@ public final class ArchitectureFile {
             mistakes.at(
                     run.map(YamlValue::line).orElse(0),
                     "this run is too long: components would get %,.0f million requests, and %.0f million are possible. Write a duration of at most %ds, or lower the rate"
-                            .formatted(
-                                    visits / 1e6,
-                                    VISITS_MAX / 1e6,
-                                    Math.max(1, (long) (seconds * VISITS_MAX / visits / 2))));
+                            .formatted(visits / 1e6, VISITS_MAX / 1e6, Math.max(1, (long)
+                                    (seconds * VISITS_MAX / visits / 2))));
         }
     }
 }

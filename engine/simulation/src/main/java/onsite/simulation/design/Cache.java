@@ -13,8 +13,7 @@ public sealed interface Cache {
     ///   websites
     /// @param expires seconds until a value has to be loaded again
     /// @param coalesce load a missing value once, however many requests wait for it
-    record Keys(int keys, int capacity, double skew, double expires, boolean coalesce)
-            implements Cache {
+    record Keys(int keys, int capacity, double skew, double expires, boolean coalesce) implements Cache {
         public Keys coalesced() {
             return new Keys(keys, capacity, skew, expires, true);
         }

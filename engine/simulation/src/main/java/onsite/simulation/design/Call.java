@@ -29,16 +29,7 @@ public record Call(
     }
 
     public static Call to(String component) {
-        return new Call(
-                component,
-                Set.of(),
-                1,
-                1,
-                false,
-                true,
-                false,
-                Distribution.Constant.ZERO,
-                Patience.ENDLESS);
+        return new Call(component, Set.of(), 1, 1, false, true, false, Distribution.Constant.ZERO, Patience.ENDLESS);
     }
 
     @Override

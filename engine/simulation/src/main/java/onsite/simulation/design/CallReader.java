@@ -9,10 +9,8 @@ import onsite.catalog.yaml.YamlValue;
 
 /// Reads what a component calls.
 final class CallReader {
-    static final String PATIENCE =
-            "timeout retries backoff jitter budget breaker fallback required";
-    private static final String CALL =
-            "to for share times parallel wait write delay choose balance " + PATIENCE;
+    static final String PATIENCE = "timeout retries backoff jitter budget breaker fallback required";
+    private static final String CALL = "to for share times parallel wait write delay choose balance " + PATIENCE;
     private static final double ROUNDING = 1e-6;
     private static final int TIMES_MAX = 1_000_000;
     private static final int RETRIES_MAX = 100;
@@ -59,10 +57,8 @@ final class CallReader {
         }
         // Shares that add up to 1 are meant as branches: each request takes one of them.
         return shares && Math.abs(sum - 1) < ROUNDING
-                ? List.of(
-                        new Step.Choice(
-                                steps.stream().flatMap(step -> step.calls().stream()).toList(),
-                                false))
+                ? List.of(new Step.Choice(
+                        steps.stream().flatMap(step -> step.calls().stream()).toList(), false))
                 : steps;
     }
 
@@ -71,8 +67,7 @@ final class CallReader {
         if (keys.values().size() > 1) {
             value.mistake("write the other keys into the calls of this list");
         }
-        return keys.at(leastBusy ? "balance" : "choose")
-                .flatMap(list -> choose(from, list, leastBusy));
+        return keys.at(leastBusy ? "balance" : "choose").flatMap(list -> choose(from, list, leastBusy));
     }
 
     /// @param value a list of calls
@@ -80,8 +75,7 @@ final class CallReader {
         List<Call> calls = new ArrayList<>();
         boolean shares = false;
         for (YamlValue each : value.list().orElse(List.of())) {
-            Map<String, YamlValue> keys =
-                    each.isMapping() ? Keys.of(each, CALL).values() : Map.of("to", each);
+            Map<String, YamlValue> keys = each.isMapping() ? Keys.of(each, CALL).values() : Map.of("to", each);
             shares |= keys.containsKey("share");
             call(from, each, keys).ifPresent(calls::add);
         }
@@ -94,9 +88,8 @@ final class CallReader {
         }
         double sum = calls.stream().mapToDouble(Call::share).sum();
         if (Math.abs(sum - 1) > ROUNDING) {
-            value.mistake(
-                    "the shares add up to %.4g: they must add up to 1, because exactly one call happens"
-                            .formatted(sum));
+            value.mistake("the shares add up to %.4g: they must add up to 1, because exactly one call happens"
+                    .formatted(sum));
         }
         return Optional.of(new Step.Choice(calls, leastBusy));
     }
@@ -107,26 +100,23 @@ final class CallReader {
             value.mistake("to is missing: write which component to call, such as {to: db}");
             return Optional.empty();
         }
-        Optional<String> to =
-                keys.at("to").flatMap(name -> Keys.known(name, components, "component"));
+        Optional<String> to = keys.at("to").flatMap(name -> Keys.known(name, components, "component"));
         to.ifPresent(name -> arrows.add(new Arrow(from, name, value)));
-        return to.map(name ->
-                new Call(
-                        name,
-                        keys.words("for", kinds, "kind of request"),
-                        keys.read("share", 1.0, Units::share),
-                        keys.whole("times", 1, 1, TIMES_MAX),
-                        keys.flag("parallel", false),
-                        keys.flag("wait", true),
-                        keys.flag("write", false),
-                        keys.read("delay", Distribution.Constant.ZERO, Units::distribution),
-                        patience(from, value, keys)));
+        return to.map(name -> new Call(
+                name,
+                keys.words("for", kinds, "kind of request"),
+                keys.read("share", 1.0, Units::share),
+                keys.whole("times", 1, 1, TIMES_MAX),
+                keys.flag("parallel", false),
+                keys.flag("wait", true),
+                keys.flag("write", false),
+                keys.read("delay", Distribution.Constant.ZERO, Units::distribution),
+                patience(from, value, keys)));
     }
 
     /// @param from empty for clients
     Patience patience(String from, YamlValue value, Keys keys) {
-        Optional<String> fallback =
-                keys.at("fallback").flatMap(name -> Keys.known(name, components, "component"));
+        Optional<String> fallback = keys.at("fallback").flatMap(name -> Keys.known(name, components, "component"));
         fallback.ifPresent(name -> arrows.add(new Arrow(from, name, value)));
         int retries = keys.whole("retries", 0, 0, RETRIES_MAX);
         for (String key : List.of("backoff", "jitter", "budget")) {
@@ -147,10 +137,7 @@ final class CallReader {
 
     /// A share of failures, or a mapping with more details.
     private static Patience.Breaker breaker(YamlValue value) {
-        Keys keys =
-                value.isMapping()
-                        ? Keys.of(value, "failures calls pause")
-                        : new Keys(Map.of("failures", value));
+        Keys keys = value.isMapping() ? Keys.of(value, "failures calls pause") : new Keys(Map.of("failures", value));
         return new Patience.Breaker(
                 keys.read("failures", 0.5, Units::share),
                 keys.whole("calls", 100, 1, 1_000_000),

@@ -16,8 +16,7 @@ public sealed interface Change {
     /// Changes a component.
     ///
     /// @param what for people, such as `hits: 0`
-    record Setting(double at, double lasts, String component, Settings settings, String what)
-            implements Change {
+    record Setting(double at, double lasts, String component, Settings settings, String what) implements Change {
         @Override
         public Change earlier(double seconds) {
             return new Setting(at - seconds, lasts, component, settings, what);

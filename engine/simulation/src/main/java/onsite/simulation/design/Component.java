@@ -48,11 +48,7 @@ public record Component(
 
     public Component withServers(int changed) {
         return new Settings(
-                        Optional.empty(),
-                        Optional.of(changed),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty())
+                        Optional.empty(), Optional.of(changed), Optional.empty(), Optional.empty(), Optional.empty())
                 .appliedTo(this);
     }
 
@@ -75,8 +71,7 @@ public record Component(
 
     public Component named(String changed) {
         return new Component(
-                changed, kind, servers, slots, service, queue, blocking, shed, errors, cache, calls,
-                misses, dollars);
+                changed, kind, servers, slots, service, queue, blocking, shed, errors, cache, calls, misses, dollars);
     }
 
     Component withPatience(UnaryOperator<Patience> change) {
@@ -91,13 +86,11 @@ public record Component(
 
     public Component withSteps(List<Step> always, List<Step> afterMiss) {
         return new Component(
-                name, kind, servers, slots, service, queue, blocking, shed, errors, cache, always,
-                afterMiss, dollars);
+                name, kind, servers, slots, service, queue, blocking, shed, errors, cache, always, afterMiss, dollars);
     }
 
     /// Every call that it can make.
     public Stream<Call> allCalls() {
-        return Stream.concat(calls.stream(), misses.stream())
-                .flatMap(step -> step.calls().stream());
+        return Stream.concat(calls.stream(), misses.stream()).flatMap(step -> step.calls().stream());
     }
 }

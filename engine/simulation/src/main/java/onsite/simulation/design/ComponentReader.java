@@ -31,18 +31,12 @@ final class ComponentReader {
         int slots = keys.whole("slots", kind.map(Kind::slots).orElse(1), 1, SERVERS_MAX);
         requireSize(name, value, keys, kind);
         if (keys.has("servers")) {
-            keys.refuse(
-                    "machines",
-                    "machines × slots is the number of servers: remove servers or machines");
+            keys.refuse("machines", "machines × slots is the number of servers: remove servers or machines");
         }
         Distribution service =
-                keys.read(
-                        "service",
-                        kind.map(Kind::service).orElse(Distribution.Constant.ZERO),
-                        Units::distribution);
+                keys.read("service", kind.map(Kind::service).orElse(Distribution.Constant.ZERO), Units::distribution);
         if (!keys.has("service") && !keys.has("kind") && !isSketch) {
-            value.mistake(
-                    name + " has no service time: write one such as service: exponential 10ms");
+            value.mistake(name + " has no service time: write one such as service: exponential 10ms");
         }
         Optional<Cache> cache = cache(keys);
         if (keys.has("misses") && cache.isEmpty() && !isSketch) {
@@ -62,16 +56,9 @@ final class ComponentReader {
                 Stream.concat(
                                 calls.steps(name, keys.list("calls")).stream(),
                                 Stream.of("choose", "balance")
-                                        .flatMap(key ->
-                                                keys.at(key).stream()
-                                                        .flatMap(list ->
-                                                                calls
-                                                                        .choose(
-                                                                                name,
-                                                                                list,
-                                                                                key.equals(
-                                                                                        "balance"))
-                                                                        .stream())))
+                                        .flatMap(key -> keys.at(key).stream()
+                                                .flatMap(list ->
+                                                        calls.choose(name, list, key.equals("balance")).stream())))
                         .toList(),
                 calls.steps(name, keys.list("misses")),
                 keys.read("price", Units::dollars).or(() -> kind.map(Kind::dollars)));
@@ -82,20 +69,16 @@ final class ComponentReader {
             return;
         }
         if (!isSketch) {
-            value.mistake(
-                    name
-                            + " has no servers: write how many requests it serves at once: servers: 4");
-        } else if (kind.filter(each -> each == Kind.MEMORY || each == Kind.EXTERNAL).isEmpty()) {
+            value.mistake(name + " has no servers: write how many requests it serves at once: servers: 4");
+        } else if (kind.filter(each -> each == Kind.MEMORY || each == Kind.EXTERNAL)
+                .isEmpty()) {
             value.mistake(name + " has no machines: write how many, such as machines: 2");
         }
     }
 
     private static Optional<Integer> servers(Keys keys, int slots, int least) {
         return keys.read("servers", text -> Units.whole(text, least, SERVERS_MAX))
-                .or(() ->
-                        keys.read(
-                                "machines",
-                                text -> slots * Units.whole(text, least, SERVERS_MAX / slots)));
+                .or(() -> keys.read("machines", text -> slots * Units.whole(text, least, SERVERS_MAX / slots)));
     }
 
     private static Kind kind(String word) {
@@ -103,12 +86,10 @@ final class ComponentReader {
                 .filter(kind -> kind.word().equals(word))
                 .findFirst()
                 .orElseThrow(() -> {
-                    List<String> words = Stream.of(Kind.values()).map(Kind::word).toList();
+                    List<String> words =
+                            Stream.of(Kind.values()).map(Kind::word).toList();
                     return new IllegalArgumentException(
-                            "kind must be "
-                                    + Wording.either(words)
-                                    + ", not "
-                                    + Wording.quoted(word));
+                            "kind must be " + Wording.either(words) + ", not " + Wording.quoted(word));
                 });
     }
 
@@ -121,13 +102,12 @@ final class ComponentReader {
         }
         keys.refuse("hits", "the keys decide what hits: remove hits or keys");
         int count = keys.whole("keys", 1, 1, KEYS_MAX);
-        return Optional.of(
-                new Cache.Keys(
-                        count,
-                        keys.whole("capacity", count, 1, count),
-                        keys.read("skew", 1.0, Units::number),
-                        keys.seconds("expires", Double.POSITIVE_INFINITY),
-                        keys.flag("coalesce", false)));
+        return Optional.of(new Cache.Keys(
+                count,
+                keys.whole("capacity", count, 1, count),
+                keys.read("skew", 1.0, Units::number),
+                keys.seconds("expires", Double.POSITIVE_INFINITY),
+                keys.flag("coalesce", false)));
     }
 
     /// What an event changes.
@@ -148,9 +128,8 @@ final class ComponentReader {
     static String words(YamlValue value) {
         List<String> words = new ArrayList<>();
         value.entries()
-                .ifPresent(values ->
-                        values.forEach(
-                                (key, each) -> words.add(key + ": " + each.text().orElse(""))));
+                .ifPresent(values -> values.forEach(
+                        (key, each) -> words.add(key + ": " + each.text().orElse(""))));
         return String.join(", ", words);
     }
 }

@@ -65,21 +65,16 @@ public final class Demand {
             double read = reads.getOrDefault(each.name(), 0.0);
             double written = writes.getOrDefault(each.name(), 0.0);
             rates.merge(each.name(), read + written, Double::sum);
-            double missed =
-                    each.cache().orElse(null) instanceof Cache.Hits hits
-                            ? written + read * (1 - hits.share())
-                            : read + written;
+            double missed = each.cache().orElse(null) instanceof Cache.Hits hits
+                    ? written + read * (1 - hits.share())
+                    : read + written;
             call(kind, each.calls(), read + written, reads, writes);
             call(kind, each.misses(), missed, reads, writes);
         }
     }
 
     private void call(
-            RequestKind kind,
-            List<Step> steps,
-            double rate,
-            Map<String, Double> reads,
-            Map<String, Double> writes) {
+            RequestKind kind, List<Step> steps, double rate, Map<String, Double> reads, Map<String, Double> writes) {
         for (Step step : steps) {
             for (Call call : step.calls()) {
                 if (call.isFor(kind.name())) {

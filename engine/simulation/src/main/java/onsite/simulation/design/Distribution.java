@@ -101,8 +101,7 @@ public sealed interface Distribution {
     ///
     /// @param variation at least 1
     /// @param shortShare how many times are short
-    record Hyperexponential(double mean, double variation, double shortShare)
-            implements Distribution {
+    record Hyperexponential(double mean, double variation, double shortShare) implements Distribution {
         public Hyperexponential(double mean, double variation) {
             this(mean, variation, (1 + Math.sqrt((variation - 1) / (variation + 1))) / 2);
         }

@@ -20,11 +20,7 @@ final class EventReader {
 
     /// @param components those without a mistake
     /// @param names of all components
-    EventReader(
-            SequencedMap<String, Component> components,
-            Set<String> names,
-            Set<String> kinds,
-            double duration) {
+    EventReader(SequencedMap<String, Component> components, Set<String> names, Set<String> kinds, double duration) {
         this.names = names;
         this.components = components;
         this.kinds = kinds;
@@ -38,15 +34,12 @@ final class EventReader {
         }
         double at = keys.seconds("at", 0);
         if (at >= duration) {
-            value.mistake(
-                    "this happens after the end of the run: choose an earlier time, or a longer"
-                            + " duration");
+            value.mistake("this happens after the end of the run: choose an earlier time, or a longer" + " duration");
         }
         double lasts = keys.seconds("lasts", Double.POSITIVE_INFINITY);
-        Optional<Component> component =
-                keys.at("component")
-                        .flatMap(name -> Keys.known(name, names, "component"))
-                        .map(components::get);
+        Optional<Component> component = keys.at("component")
+                .flatMap(name -> Keys.known(name, names, "component"))
+                .map(components::get);
         if (ACTIONS.stream().noneMatch(keys::has)) {
             value.mistake("nothing happens here: add, for example, set: {hits: 0} or load: 10x");
         }
@@ -55,29 +48,21 @@ final class EventReader {
         }
         List<Change> changes = new ArrayList<>();
         keys.read("load", Units::factor)
-                .ifPresent(factor ->
-                        changes.add(
-                                new Change.Traffic(
-                                        at,
-                                        lasts,
-                                        factor,
-                                        keys.words("for", kinds, "kind of request"))));
+                .ifPresent(factor -> changes.add(
+                        new Change.Traffic(at, lasts, factor, keys.words("for", kinds, "kind of request"))));
         component.ifPresent(named -> {
             keys.at("set")
-                    .ifPresent(set ->
-                            changes.add(
-                                    new Change.Setting(
-                                            at,
-                                            lasts,
-                                            named.name(),
-                                            ComponentReader.settings(set, named),
-                                            ComponentReader.words(set))));
+                    .ifPresent(set -> changes.add(new Change.Setting(
+                            at,
+                            lasts,
+                            named.name(),
+                            ComponentReader.settings(set, named),
+                            ComponentReader.words(set))));
             keys.read("add", text -> Units.whole(text, 1, JOBS_MAX))
                     .ifPresent(jobs -> changes.add(new Change.Jobs(at, named.name(), jobs)));
             if (keys.flag("flush", false)) {
                 if (!(named.cache().orElse(null) instanceof Cache.Keys)) {
-                    value.mistake(
-                            named.name() + " has no keys to flush: use set: {hits: 0} instead");
+                    value.mistake(named.name() + " has no keys to flush: use set: {hits: 0} instead");
                 }
                 changes.add(new Change.Flush(at, named.name()));
             }

@@ -32,10 +32,9 @@ record Keys(Map<String, YamlValue> values) {
 
     /// @param read throws an `IllegalArgumentException` whose message says what to write instead
     <T> Optional<T> read(String key, Function<String, T> read) {
-        return at(key).flatMap(value ->
-                value.text()
-                        .map(text -> text.replaceAll("\\p{Zs}", " ").strip())
-                        .flatMap(text -> value.built(() -> read.apply(text))));
+        return at(key).flatMap(value -> value.text()
+                .map(text -> text.replaceAll("\\p{Zs}", " ").strip())
+                .flatMap(text -> value.built(() -> read.apply(text))));
     }
 
     <T> T read(String key, T usual, Function<String, T> read) {
@@ -46,13 +45,9 @@ record Keys(Map<String, YamlValue> values) {
         return read(
                 key,
                 usual,
-                text ->
-                        YamlValue.truthOf(text)
-                                .orElseThrow(() ->
-                                        new IllegalArgumentException(
-                                                key
-                                                        + " must be true or false, not "
-                                                        + Wording.quoted(text))));
+                text -> YamlValue.truthOf(text)
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                key + " must be true or false, not " + Wording.quoted(text))));
     }
 
     int whole(String key, int usual, int least, int most) {

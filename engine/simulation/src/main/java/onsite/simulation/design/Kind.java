@@ -46,9 +46,7 @@ public enum Kind {
 
     /// How long a request takes, unless the file says so.
     public Distribution service() {
-        return millis == 0
-                ? Distribution.Constant.ZERO
-                : new Distribution.Exponential(millis / 1_000);
+        return millis == 0 ? Distribution.Constant.ZERO : new Distribution.Exponential(millis / 1_000);
     }
 
     /// As in a file.

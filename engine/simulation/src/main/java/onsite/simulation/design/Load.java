@@ -8,8 +8,7 @@ public sealed interface Load {
     ///
     /// @param rate requests per second
     /// @param poisson at random times; otherwise, at equal intervals
-    record Open(double rate, boolean poisson, Optional<Wave> wave, Optional<Burst> burst)
-            implements Load {
+    record Open(double rate, boolean poisson, Optional<Wave> wave, Optional<Burst> burst) implements Load {
         /// @param seconds after the warm-up; negative before
         /// @return requests per second
         public double rateAt(double seconds) {
@@ -19,9 +18,7 @@ public sealed interface Load {
                 double phase = (1 - StrictMath.cos(2 * Math.PI * seconds / w.period())) / 2;
                 now += (w.peak() - rate) * phase;
             }
-            return burst.filter(b ->
-                            seconds - b.every() * Math.floor(seconds / b.every())
-                                    >= b.every() - b.lasts())
+            return burst.filter(b -> seconds - b.every() * Math.floor(seconds / b.every()) >= b.every() - b.lasts())
                     .map(Burst::rate)
                     .orElse(now);
         }

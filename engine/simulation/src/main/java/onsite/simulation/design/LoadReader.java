@@ -23,8 +23,7 @@ final class LoadReader {
 
     /// @param entry for kinds that don't have their own
     /// @param usual the objective for kinds that don't have their own
-    LoadReader(
-            CallReader calls, Set<String> components, Optional<YamlValue> entry, Objective usual) {
+    LoadReader(CallReader calls, Set<String> components, Optional<YamlValue> entry, Objective usual) {
         this.calls = calls;
         this.components = components;
         this.entry = entry;
@@ -35,33 +34,24 @@ final class LoadReader {
         Keys keys = Keys.of(value, KEYS);
         Optional<YamlValue> first = keys.at("entry").or(() -> entry);
         if (first.isEmpty()) {
-            value.mistake(
-                    "entry is missing: write which component gets the requests first, such as"
-                            + " entry: "
-                            + components.stream().findFirst().orElse("api"));
+            value.mistake("entry is missing: write which component gets the requests first, such as"
+                    + " entry: "
+                    + components.stream().findFirst().orElse("api"));
         }
         Optional<Load> load = keys.has("users") ? closed(keys) : open(value, keys);
         Patience patience = calls.patience("", value, keys);
         Objective objective = keys.at("objective").map(LoadReader::objective).orElse(usual);
         return first.flatMap(word -> Keys.known(word, components, "component"))
-                .flatMap(at ->
-                        load.map(found -> new RequestKind(name, found, at, patience, objective)));
+                .flatMap(at -> load.map(found -> new RequestKind(name, found, at, patience, objective)));
     }
 
     private static Optional<Load> closed(Keys keys) {
         for (String key : List.of("rate", "arrivals", "peak", "period", "burst")) {
-            keys.refuse(
-                    key,
-                    "users send the next request when they have an answer: remove users or " + key);
+            keys.refuse(key, "users send the next request when they have an answer: remove users or " + key);
         }
         return keys.read("users", text -> Units.whole(text, 1, USERS_MAX))
-                .map(users ->
-                        new Load.Closed(
-                                users,
-                                keys.read(
-                                        "think",
-                                        new Distribution.Exponential(1),
-                                        Units::distribution)));
+                .map(users -> new Load.Closed(
+                        users, keys.read("think", new Distribution.Exponential(1), Units::distribution)));
     }
 
     private static Optional<Load> open(YamlValue value, Keys keys) {
@@ -71,27 +61,16 @@ final class LoadReader {
         if (keys.has("peak") != keys.has("period")) {
             value.mistake("a daily pattern needs both peak and period: peak: 3000/s, period: 24h");
         }
-        boolean poisson =
-                keys.read(
-                        "arrivals",
-                        true,
-                        text ->
-                                switch (text) {
-                                    case "poisson" -> true;
-                                    case "constant" -> false;
-                                    default ->
-                                            throw new IllegalArgumentException(
-                                                    "arrivals must be poisson or constant, not "
-                                                            + Wording.quoted(text));
-                                });
-        Optional<Load.Wave> wave =
-                keys.read("peak", Units::rate)
-                        .flatMap(peak ->
-                                keys.read("period", Units::seconds)
-                                        .map(period -> new Load.Wave(peak, period)));
+        boolean poisson = keys.read("arrivals", true, text -> switch (text) {
+            case "poisson" -> true;
+            case "constant" -> false;
+            default ->
+                throw new IllegalArgumentException("arrivals must be poisson or constant, not " + Wording.quoted(text));
+        });
+        Optional<Load.Wave> wave = keys.read("peak", Units::rate)
+                .flatMap(peak -> keys.read("period", Units::seconds).map(period -> new Load.Wave(peak, period)));
         Optional<Load.Burst> burst = keys.at("burst").flatMap(LoadReader::burst);
-        return keys.read("rate", Units::rate)
-                .map(rate -> new Load.Open(rate, poisson, wave, burst));
+        return keys.read("rate", Units::rate).map(rate -> new Load.Open(rate, poisson, wave, burst));
     }
 
     private static Optional<Load.Burst> burst(YamlValue value) {
@@ -126,10 +105,9 @@ final class LoadReader {
             } else {
                 keys.at(key)
                         .orElse(value)
-                        .mistake(
-                                Wording.quoted(key)
-                                        + " can't be an objective: use p50, p99 and so on, errors,"
-                                        + " or done");
+                        .mistake(Wording.quoted(key)
+                                + " can't be an objective: use p50, p99 and so on, errors,"
+                                + " or done");
             }
         }
         return new Objective(latency, errors, done);

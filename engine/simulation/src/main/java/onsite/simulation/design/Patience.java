@@ -21,16 +21,8 @@ public record Patience(
         Optional<String> fallback,
         boolean required) {
     /// Waits forever, and never tries again.
-    public static final Patience ENDLESS =
-            new Patience(
-                    Double.POSITIVE_INFINITY,
-                    0,
-                    0,
-                    false,
-                    Double.POSITIVE_INFINITY,
-                    Optional.empty(),
-                    Optional.empty(),
-                    true);
+    public static final Patience ENDLESS = new Patience(
+            Double.POSITIVE_INFINITY, 0, 0, false, Double.POSITIVE_INFINITY, Optional.empty(), Optional.empty(), true);
 
     /// Fails calls at once while too many fail anyway.
     ///

@@ -4,8 +4,7 @@ package onsite.simulation.design;
 ///
 /// @param entry the component that they reach first
 /// @param patience what clients do about slow and failed requests
-public record RequestKind(
-        String name, Load load, String entry, Patience patience, Objective objective) {
+public record RequestKind(String name, Load load, String entry, Patience patience, Objective objective) {
     /// The name if a file describes only one kind.
     public static final String ONLY = "requests";
 

@@ -12,8 +12,7 @@ public sealed interface Step permits Call, Step.Choice {
     default Step map(UnaryOperator<Call> change) {
         return switch (this) {
             case Call call -> change.apply(call);
-            case Choice choice ->
-                    new Choice(choice.calls().stream().map(change).toList(), choice.leastBusy());
+            case Choice choice -> new Choice(choice.calls().stream().map(change).toList(), choice.leastBusy());
         };
     }
 

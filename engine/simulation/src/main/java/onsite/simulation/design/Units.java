@@ -12,28 +12,25 @@ import onsite.catalog.text.Wording;
 ///
 /// Each method throws an `IllegalArgumentException` whose message says what to write instead.
 final class Units {
-    private static final Pattern NUMBER =
-            Pattern.compile("([0-9][0-9_,]*(?:\\.[0-9]+)?|\\.[0-9]+)([kKmM]?)");
+    private static final Pattern NUMBER = Pattern.compile("([0-9][0-9_,]*(?:\\.[0-9]+)?|\\.[0-9]+)([kKmM]?)");
     private static final Pattern DOT_OR_THOUSANDS = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
     private static final Pattern THOUSANDS =
             Pattern.compile("[1-9][0-9]{0,2}(?:(?:[ '’][0-9]{3}){1,4}|(?:\\.[0-9]{3}){2,4})");
-    private static final Pattern DECIMAL_COMMA =
-            Pattern.compile("0,[0-9]+|[0-9]+,(?:[0-9]{1,2}|[0-9]{4,})");
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("0,[0-9]+|[0-9]+,(?:[0-9]{1,2}|[0-9]{4,})");
     private static final Pattern WITH_UNIT =
             Pattern.compile("([0-9][0-9_,]*(?:\\.[0-9]+)?|\\.[0-9]+)\\s*([^0-9\\s].*)?");
-    private static final Map<String, Double> SECONDS =
-            Map.ofEntries(
-                    Map.entry("ns", 1e-9),
-                    Map.entry("us", 1e-6),
-                    Map.entry("µs", 1e-6),
-                    Map.entry("ms", 1e-3),
-                    Map.entry("μs", 1e-6),
-                    Map.entry("s", 1.0),
-                    Map.entry("sec", 1.0),
-                    Map.entry("m", 60.0),
-                    Map.entry("min", 60.0),
-                    Map.entry("h", 3600.0),
-                    Map.entry("d", 86_400.0));
+    private static final Map<String, Double> SECONDS = Map.ofEntries(
+            Map.entry("ns", 1e-9),
+            Map.entry("us", 1e-6),
+            Map.entry("µs", 1e-6),
+            Map.entry("ms", 1e-3),
+            Map.entry("μs", 1e-6),
+            Map.entry("s", 1.0),
+            Map.entry("sec", 1.0),
+            Map.entry("m", 60.0),
+            Map.entry("min", 60.0),
+            Map.entry("h", 3600.0),
+            Map.entry("d", 86_400.0));
     private static final double SECONDS_MAX = 30 * 86_400.0;
 
     private Units() {}
@@ -49,8 +46,7 @@ final class Units {
             if (number(parts.group(1)) == 0) {
                 return 0;
             }
-            throw new IllegalArgumentException(
-                    "%s has no unit: write %sms or %ss".formatted(text, text, text));
+            throw new IllegalArgumentException("%s has no unit: write %sms or %ss".formatted(text, text, text));
         }
         Double factor = SECONDS.get(unit);
         if (factor == null) {
@@ -69,17 +65,14 @@ final class Units {
 
     /// Per second.
     static double rate(String typed) {
-        String text =
-                typed.replaceFirst("(?i) ?([rqt]ps|(req(uests)? ?)?(/|per )s(ec(ond)?)?)$", "/s");
+        String text = typed.replaceFirst("(?i) ?([rqt]ps|(req(uests)? ?)?(/|per )s(ec(ond)?)?)$", "/s");
         int slash = text.indexOf('/');
         if (slash < 0) {
-            throw new IllegalArgumentException(
-                    Wording.quoted(text) + " has no unit: write a rate such as 900/s");
+            throw new IllegalArgumentException(Wording.quoted(text) + " has no unit: write a rate such as 900/s");
         }
         Double factor = SECONDS.get(text.substring(slash + 1).strip());
         if (factor == null) {
-            throw new IllegalArgumentException(
-                    Wording.quoted(text) + " isn't a rate: write one such as 900/s or 60/m");
+            throw new IllegalArgumentException(Wording.quoted(text) + " isn't a rate: write one such as 900/s or 60/m");
         }
         double rate = amount(text.substring(0, slash).strip()) / factor;
         if (rate <= 0) {
@@ -116,9 +109,8 @@ final class Units {
     static int whole(String text, int least, int most) {
         double number = amount(text);
         if (number != Math.rint(number) || number < least || number > most) {
-            throw new IllegalArgumentException(
-                    "%s isn't possible here: write a whole number from %,d to %,d"
-                            .formatted(Wording.shortened(text), least, most));
+            throw new IllegalArgumentException("%s isn't possible here: write a whole number from %,d to %,d"
+                    .formatted(Wording.shortened(text), least, most));
         }
         return (int) number;
     }
@@ -128,14 +120,13 @@ final class Units {
         if (DOT_OR_THOUSANDS.matcher(text).matches()) {
             String thousands = text.replace(".", "");
             String decimal = new BigDecimal(text).stripTrailingZeros().toPlainString();
-            throw new IllegalArgumentException(
-                    "Does %s mean %s or %s? Write %s or %s"
-                            .formatted(
-                                    text,
-                                    text.replace('.', ','),
-                                    decimal,
-                                    thousands,
-                                    decimal.equals(text) ? text + "0" : decimal));
+            throw new IllegalArgumentException("Does %s mean %s or %s? Write %s or %s"
+                    .formatted(
+                            text,
+                            text.replace('.', ','),
+                            decimal,
+                            thousands,
+                            decimal.equals(text) ? text + "0" : decimal));
         }
         return number(THOUSANDS.matcher(text).matches() ? text.replaceAll("[^0-9]", "") : text);
     }
@@ -143,15 +134,13 @@ final class Units {
     static double number(String text) {
         Matcher parts = NUMBER.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException(
-                    Wording.quoted(text) + " isn't a number: write one such as 0.9 or 200");
+            throw new IllegalArgumentException(Wording.quoted(text) + " isn't a number: write one such as 0.9 or 200");
         }
-        double factor =
-                switch (parts.group(2)) {
-                    case "k", "K" -> 1e3;
-                    case "m", "M" -> 1e6;
-                    default -> 1;
-                };
+        double factor = switch (parts.group(2)) {
+            case "k", "K" -> 1e3;
+            case "m", "M" -> 1e6;
+            default -> 1;
+        };
         String digits = parts.group(1);
         String comma = DECIMAL_COMMA.matcher(digits).matches() ? "." : "";
         return Double.parseDouble(digits.replace("_", "").replace(",", comma)) * factor;
@@ -159,58 +148,49 @@ final class Units {
 
     /// Such as `exponential 10ms`; a time alone is constant.
     static Distribution distribution(String text) {
-        List<String> words =
-                List.of(
-                        text.strip()
-                                .toLowerCase(Locale.ROOT)
-                                .replaceAll("(?<=[0-9]) +(?=\\p{L})", "")
-                                .split("\\s+"));
-        String example =
-                switch (words.getFirst()) {
-                    case "constant", "exponential" -> words.getFirst() + " 10ms";
-                    case "erlang" -> "erlang 4 10ms";
-                    case "lognormal" -> "lognormal 10ms 1.0";
-                    case "hyperexponential" -> "hyperexponential 10ms 4";
-                    default -> "";
-                };
+        List<String> words = List.of(text.strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("(?<=[0-9]) +(?=\\p{L})", "")
+                .split("\\s+"));
+        String example = switch (words.getFirst()) {
+            case "constant", "exponential" -> words.getFirst() + " 10ms";
+            case "erlang" -> "erlang 4 10ms";
+            case "lognormal" -> "lognormal 10ms 1.0";
+            case "hyperexponential" -> "hyperexponential 10ms 4";
+            default -> "";
+        };
         if (example.isEmpty()) {
             if (words.size() == 1 && Character.isDigit(text.strip().charAt(0))) {
                 return new Distribution.Constant(seconds(text));
             }
-            throw new IllegalArgumentException(
-                    Wording.quoted(text)
-                            + " isn't a distribution"
-                            + Wording.nearest(words.getFirst(), DISTRIBUTIONS)
-                                    .map(near -> ": did you mean " + near + "?")
-                                    .orElse(
-                                            ": write one such as exponential 10ms; "
-                                                    + Wording.all(DISTRIBUTIONS)
-                                                    + " are possible"));
+            throw new IllegalArgumentException(Wording.quoted(text)
+                    + " isn't a distribution"
+                    + Wording.nearest(words.getFirst(), DISTRIBUTIONS)
+                            .map(near -> ": did you mean " + near + "?")
+                            .orElse(": write one such as exponential 10ms; "
+                                    + Wording.all(DISTRIBUTIONS)
+                                    + " are possible"));
         }
         if (words.size() != example.split(" ").length) {
-            throw new IllegalArgumentException(
-                    Wording.quoted(text) + " doesn't fit: write, for example, " + example);
+            throw new IllegalArgumentException(Wording.quoted(text) + " doesn't fit: write, for example, " + example);
         }
         return switch (words.getFirst()) {
             case "constant" -> new Distribution.Constant(seconds(words.get(1)));
             case "exponential" -> new Distribution.Exponential(seconds(words.get(1)));
-            case "erlang" ->
-                    new Distribution.Erlang(whole(words.get(1), 1, 100), seconds(words.get(2)));
+            case "erlang" -> new Distribution.Erlang(whole(words.get(1), 1, 100), seconds(words.get(2)));
             case "lognormal" -> {
                 double sigma = number(words.get(2));
                 if (sigma > 5) {
-                    throw new IllegalArgumentException(
-                            words.get(2) + " is too much: write a sigma from 0 to 5");
+                    throw new IllegalArgumentException(words.get(2) + " is too much: write a sigma from 0 to 5");
                 }
                 yield new Distribution.Lognormal(seconds(words.get(1)), sigma);
             }
             default -> {
                 double variation = number(words.get(2));
                 if (variation < 1 || variation > 1000) {
-                    throw new IllegalArgumentException(
-                            words.get(2)
-                                    + " isn't possible: write a squared coefficient of variation"
-                                    + " from 1 to 1000");
+                    throw new IllegalArgumentException(words.get(2)
+                            + " isn't possible: write a squared coefficient of variation"
+                            + " from 1 to 1000");
                 }
                 yield new Distribution.Hyperexponential(seconds(words.get(1)), variation);
             }

@@ -44,10 +44,9 @@ final class AnswerCounts {
         if (parts.size() == 1) {
             return parts.getFirst();
         }
-        var all =
-                new AnswerCounts(
-                        Histogram.merged(parts.stream().map(part -> part.latency).toList()),
-                        Histogram.merged(parts.stream().map(part -> part.done).toList()));
+        var all = new AnswerCounts(
+                Histogram.merged(parts.stream().map(part -> part.latency).toList()),
+                Histogram.merged(parts.stream().map(part -> part.done).toList()));
         for (AnswerCounts part : parts) {
             all.sent += part.sent;
             all.failed += part.failed;

@@ -70,14 +70,10 @@ public final class Answers {
         double share = percentile / 100;
         double value = latency.quantile(share);
         // How many requests are faster is a simple ratio. Its interval becomes one of seconds.
-        Estimate faster =
-                Estimate.ratio(
-                        parts, part -> part.latency.atMost(value), part -> part.latency.total());
+        Estimate faster = Estimate.ratio(parts, part -> part.latency.atMost(value), part -> part.latency.total());
         double margin = faster.high() - faster.value();
         return new Estimate(
-                value,
-                latency.quantile(Math.max(0, share - margin)),
-                latency.quantile(Math.min(1, share + margin)));
+                value, latency.quantile(Math.max(0, share - margin)), latency.quantile(Math.min(1, share + margin)));
     }
 
     /// Seconds until successful requests have finished everything they started, including calls
@@ -113,7 +109,8 @@ public final class Answers {
                 return false;
             }
             waiting += visits.piledUp();
-            slowest = Math.max(slowest, visits.arrivalRate() > 0 ? each.service().mean() : 0);
+            slowest =
+                    Math.max(slowest, visits.arrivalRate() > 0 ? each.service().mean() : 0);
         }
         return waiting <= tolerated()
                 && SETTLING * slowest <= seconds
@@ -135,16 +132,12 @@ public final class Answers {
         if (errorRate() > objective.errors()) {
             misses.add(new Miss(phase, kind, Measure.ERRORS, 0, errorRate(), objective.errors()));
         }
-        objective
-                .latency()
-                .forEach((percentile, limit) -> {
-                    double measured = latency.quantile(percentile / 100);
-                    if (measured > limit) {
-                        misses.add(
-                                new Miss(
-                                        phase, kind, Measure.LATENCY, percentile, measured, limit));
-                    }
-                });
+        objective.latency().forEach((percentile, limit) -> {
+            double measured = latency.quantile(percentile / 100);
+            if (measured > limit) {
+                misses.add(new Miss(phase, kind, Measure.LATENCY, percentile, measured, limit));
+            }
+        });
         if (done(99) > objective.done()) {
             misses.add(new Miss(phase, kind, Measure.DONE, 99, done(99), objective.done()));
         }

@@ -23,7 +23,8 @@ final class Attempts {
         this.fallback = fallback;
         savedMax = Double.isInfinite(patience.budget()) ? patience.budget() : SAVED;
         saved = savedMax;
-        breaker = patience.breaker().map(rule -> new CircuitBreaker(world, rule)).orElse(null);
+        breaker =
+                patience.breaker().map(rule -> new CircuitBreaker(world, rule)).orElse(null);
     }
 
     void start(Caller caller, Request request) {

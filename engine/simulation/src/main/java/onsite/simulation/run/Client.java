@@ -65,7 +65,7 @@ final class Client {
         } else {
             counts.failed++;
         }
-        if (load instanceof Load.Closed(_, Distribution think)) {
+        if (load instanceof Load.Closed(var _, Distribution think)) {
             world.agenda.after(think.sample(world.random), new Thinking());
         }
     }
@@ -116,9 +116,7 @@ final class Client {
         /// ("thinning").
         @Override
         void happen() {
-            if (steady
-                    || !open.poisson()
-                    || world.random.nextDouble() * rateMax < open.rateAt(world.clock())) {
+            if (steady || !open.poisson() || world.random.nextDouble() * rateMax < open.rateAt(world.clock())) {
                 send();
             }
             plan();

@@ -17,7 +17,8 @@ final class Fork extends Route {
     }
 
     @Override
-    @Nullable Link choose(Request request) {
+    @Nullable
+    Link choose(Request request) {
         Link chosen = leastBusy ? leastBusy() : byShare();
         return chosen.isFor(request) ? chosen : null;
     }

@@ -39,13 +39,12 @@ final class Link extends Route {
         delay = call.delay();
         delayed = delay.mean() > 0;
         attempts =
-                call.patience().equals(Patience.ENDLESS)
-                        ? null
-                        : new Attempts(world, this, call.patience(), fallback);
+                call.patience().equals(Patience.ENDLESS) ? null : new Attempts(world, this, call.patience(), fallback);
     }
 
     @Override
-    @Nullable Link choose(Request request) {
+    @Nullable
+    Link choose(Request request) {
         boolean happens = isFor(request) && (share >= 1 || world.random.nextDouble() < share);
         return happens ? this : null;
     }

@@ -10,12 +10,7 @@ import onsite.simulation.design.RequestKind;
 /// @param measured seconds, a share, or requests per second
 /// @param limit in the same unit
 public record Miss(
-        Report phase,
-        RequestKind request,
-        Measure measure,
-        double percentile,
-        double measured,
-        double limit) {
+        Report phase, RequestKind request, Measure measure, double percentile, double measured, double limit) {
 
     public enum Measure {
         /// The share of requests that failed.

@@ -50,10 +50,9 @@ public final class Run {
     /// @param from seconds after the warm-up
     /// @param to seconds after the warm-up
     public Report between(double from, double to) {
-        return report(
-                windows.stream()
-                        .filter(window -> window.from() >= from && window.from() < to)
-                        .toList());
+        return report(windows.stream()
+                .filter(window -> window.from() >= from && window.from() < to)
+                .toList());
     }
 
     /// One report for each window, for charts.
@@ -100,15 +99,15 @@ public final class Run {
         List<Miss> misses = new ArrayList<>();
         for (Report phase : phases()) {
             for (RequestKind kind : architecture.requests()) {
-                phase.request(kind.name())
-                        .compare(architecture.at(phase.from()), phase, kind, misses);
+                phase.request(kind.name()).compare(architecture.at(phase.from()), phase, kind, misses);
             }
         }
         return misses;
     }
 
     private Report report(List<Window> parts) {
-        double seconds = parts.stream().mapToDouble(part -> part.to() - part.from()).sum();
+        double seconds =
+                parts.stream().mapToDouble(part -> part.to() - part.from()).sum();
         var requests = new LinkedHashMap<String, Answers>();
         int number = 0;
         for (RequestKind kind : architecture.requests()) {
@@ -118,18 +117,15 @@ public final class Run {
                     new Answers(
                             parts.stream().map(part -> part.answers().get(at)).toList(), seconds));
         }
-        var all =
-                new Answers(
-                        parts.stream().map(part -> AnswerCounts.merged(part.answers())).toList(),
-                        seconds);
+        var all = new Answers(
+                parts.stream().map(part -> AnswerCounts.merged(part.answers())).toList(), seconds);
         var components = new LinkedHashMap<String, Visits>();
         int place = 0;
         for (String name : architecture.components().keySet()) {
             int at = place++;
             components.put(
                     name,
-                    new Visits(
-                            parts.stream().map(part -> part.visits().get(at)).toList(), seconds));
+                    new Visits(parts.stream().map(part -> part.visits().get(at)).toList(), seconds));
         }
         return new Report(parts.getFirst().from(), parts.getLast().to(), all, requests, components);
     }

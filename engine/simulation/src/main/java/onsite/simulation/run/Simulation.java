@@ -35,14 +35,11 @@ public final class Simulation {
             Route[] calls = routes(each.calls());
             Route[] misses = routes(each.misses());
             station(each.name())
-                    .connect(
-                            calls,
-                            Stream.of(misses, calls).flatMap(Stream::of).toArray(Route[]::new));
+                    .connect(calls, Stream.of(misses, calls).flatMap(Stream::of).toArray(Route[]::new));
         }
-        boolean background =
-                architecture.components().values().stream()
-                        .flatMap(Component::allCalls)
-                        .anyMatch(call -> !call.waits());
+        boolean background = architecture.components().values().stream()
+                .flatMap(Component::allCalls)
+                .anyMatch(call -> !call.waits());
         for (RequestKind kind : architecture.requests()) {
             Link entry = link(Call.to(kind.entry()).with(kind.patience()));
             clients.add(new Client(world, kind, clients.size(), entry, background));
@@ -114,7 +111,7 @@ public final class Simulation {
         return switch (step) {
             case Call call -> link(call);
             case Step.Choice(List<Call> calls, boolean leastBusy) ->
-                    new Fork(world, calls.stream().map(this::link).toArray(Link[]::new), leastBusy);
+                new Fork(world, calls.stream().map(this::link).toArray(Link[]::new), leastBusy);
         };
     }
 
@@ -137,26 +134,22 @@ public final class Simulation {
         switch (change) {
             case Change.Setting setting -> {
                 Station station = station(setting.component());
-                during(
-                        change,
-                        () -> station.change(setting.settings()),
-                        () -> station.undo(setting.settings()));
+                during(change, () -> station.change(setting.settings()), () -> station.undo(setting.settings()));
             }
             case Change.Flush flush -> at(flush.at(), station(flush.component())::flush);
             case Change.Jobs jobs -> {
                 Link link = link(Call.to(jobs.component()));
-                at(
-                        jobs.at(),
-                        () -> {
-                            var request = new Request(clients.getFirst(), world.agenda.now);
-                            for (int i = 0; i < jobs.count(); i++) {
-                                link.start(_ -> {}, request);
-                            }
-                        });
+                at(jobs.at(), () -> {
+                    var request = new Request(clients.getFirst(), world.agenda.now);
+                    for (int i = 0; i < jobs.count(); i++) {
+                        link.start(_ -> {}, request);
+                    }
+                });
             }
             case Change.Traffic traffic -> {
-                List<Client> affected =
-                        clients.stream().filter(client -> traffic.isFor(client.name)).toList();
+                List<Client> affected = clients.stream()
+                        .filter(client -> traffic.isFor(client.name))
+                        .toList();
                 during(
                         change,
                         () -> affected.forEach(client -> client.multiply(traffic.factor())),
@@ -173,13 +166,11 @@ public final class Simulation {
     }
 
     private void at(double time, Runnable what) {
-        world.agenda.at(
-                architecture.warmup() + time,
-                new Event() {
-                    @Override
-                    void happen() {
-                        what.run();
-                    }
-                });
+        world.agenda.at(architecture.warmup() + time, new Event() {
+            @Override
+            void happen() {
+                what.run();
+            }
+        });
     }
 }

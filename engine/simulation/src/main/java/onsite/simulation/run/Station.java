@@ -43,10 +43,7 @@ final class Station {
         this.component = component;
         blocking = component.blocking();
         shed = component.shed();
-        keys =
-                component.cache().orElse(null) instanceof Cache.Keys rule
-                        ? new KeyCache(world, rule)
-                        : null;
+        keys = component.cache().orElse(null) instanceof Cache.Keys rule ? new KeyCache(world, rule) : null;
         service = component.service();
         busySince = world.agenda.now;
         use(component);

@@ -24,7 +24,8 @@ final class Visit extends Event implements Caller {
     int key = -1;
 
     /// The next visit that waits for the same key.
-    @Nullable Visit next;
+    @Nullable
+    Visit next;
 
     Visit(Station station, Caller caller, Request request, boolean write, double since) {
         this.station = station;

@@ -71,7 +71,6 @@ public final class Visits {
 
     /// Seconds from the arrival until the server was free again.
     public Estimate meanSojourn() {
-        return Estimate.ratio(
-                parts, part -> part.waitSeconds + part.busySeconds, part -> part.started);
+        return Estimate.ratio(parts, part -> part.waitSeconds + part.busySeconds, part -> part.started);
     }
 }

@@ -72,9 +72,8 @@ public final class Theory {
     /// @return by the name of the component; nothing for the others, or if anything changes during
     ///   the run
     public static Map<String, Expected> of(Architecture architecture) {
-        boolean steady =
-                architecture.events().isEmpty()
-                        && architecture.requests().stream().allMatch(Theory::isRandom);
+        boolean steady = architecture.events().isEmpty()
+                && architecture.requests().stream().allMatch(Theory::isRandom);
         return steady ? Map.copyOf(new Theory(architecture).expected) : Map.of();
     }
 
@@ -89,10 +88,9 @@ public final class Theory {
         double rate = demand.rate(component.name());
         Distribution service = component.service();
         double busy = rate * service.mean() / component.servers();
-        boolean plain =
-                (!component.blocking() || component.allCalls().findAny().isEmpty())
-                        && component.errors() == 0
-                        && component.shed() == Double.POSITIVE_INFINITY;
+        boolean plain = (!component.blocking() || component.allCalls().findAny().isEmpty())
+                && component.errors() == 0
+                && component.shed() == Double.POSITIVE_INFINITY;
         double far = distance.getOrDefault(component.name(), 0.0);
         if (rate == 0 || !plain || far > (busy > 1.2 ? NEARLY_RANDOM_IF_FULL : NEARLY_RANDOM)) {
             return Optional.empty();
@@ -101,35 +99,29 @@ public final class Theory {
         double mean = service.mean();
         boolean exponential = service instanceof Distribution.Exponential;
         if (component.queue() == 0) {
-            return Optional.of(
-                    new Expected(
-                            "M/%s/%d/%d".formatted(exponential ? "M" : "G", servers, servers),
-                            0,
-                            Queueing.erlangB(rate * mean, servers)));
+            return Optional.of(new Expected(
+                    "M/%s/%d/%d".formatted(exponential ? "M" : "G", servers, servers),
+                    0,
+                    Queueing.erlangB(rate * mean, servers)));
         }
         // If the queue is never full, its limit doesn't matter.
         boolean unlimited =
-                busy < 1
-                        && (1 - busy) * component.queue() / (1 + service.variation())
-                                > -Math.log(FEW * FEW);
+                busy < 1 && (1 - busy) * component.queue() / (1 + service.variation()) > -Math.log(FEW * FEW);
         if (exponential && unlimited) {
-            return Optional.of(
-                    new Expected("M/M/" + servers, Queueing.waitMMc(rate, mean, servers), 0));
+            return Optional.of(new Expected("M/M/" + servers, Queueing.waitMMc(rate, mean, servers), 0));
         }
         if (exponential && component.queue() <= QUEUE_MAX) {
             var limited = Queueing.limited(rate, mean, servers, component.queue());
-            return Optional.of(
-                    new Expected(
-                            "M/M/%d/%d".formatted(servers, servers + component.queue()),
-                            limited.meanWait(),
-                            limited.rejected()));
+            return Optional.of(new Expected(
+                    "M/M/%d/%d".formatted(servers, servers + component.queue()),
+                    limited.meanWait(),
+                    limited.rejected()));
         }
         if (servers == 1 && unlimited) {
-            return Optional.of(
-                    new Expected(
-                            service instanceof Distribution.Constant ? "M/D/1" : "M/G/1",
-                            Queueing.waitMG1(rate, mean, service.variation()),
-                            0));
+            return Optional.of(new Expected(
+                    service instanceof Distribution.Constant ? "M/D/1" : "M/G/1",
+                    Queueing.waitMG1(rate, mean, service.variation()),
+                    0));
         }
         return Optional.empty();
     }
@@ -138,18 +130,16 @@ public final class Theory {
     private void follow(Component from) {
         double busy = Math.min(1, demand.busyServers(from) / from.servers());
         // Whitt (1983), equation 39, as a distance from 1.
-        double departures =
-                (1 - busy * busy) * distance.getOrDefault(from.name(), 0.0)
-                        + busy
-                                * busy
-                                / Math.sqrt(from.servers())
-                                * Math.abs(from.service().variation() - 1);
-        boolean regular =
-                !unknown.contains(from.name())
-                        && busy < 1
-                        && !from.blocking()
-                        && !rejects(from)
-                        && !(from.cache().orElse(null) instanceof Cache.Keys);
+        double departures = (1 - busy * busy) * distance.getOrDefault(from.name(), 0.0)
+                + busy
+                        * busy
+                        / Math.sqrt(from.servers())
+                        * Math.abs(from.service().variation() - 1);
+        boolean regular = !unknown.contains(from.name())
+                && busy < 1
+                && !from.blocking()
+                && !rejects(from)
+                && !(from.cache().orElse(null) instanceof Cache.Keys);
         for (List<Step> steps : List.of(from.calls(), from.misses())) {
             boolean certain = regular;
             boolean mayFail = false;
@@ -176,8 +166,7 @@ public final class Theory {
     }
 
     private static boolean isPlain(Call call) {
-        return call.patience().equals(Patience.ENDLESS)
-                && (call.times() == 1 || (!call.parallel() && call.waits()));
+        return call.patience().equals(Patience.ENDLESS) && (call.times() == 1 || (!call.parallel() && call.waits()));
     }
 
     private void add(String to, double rate, double far) {
@@ -192,12 +181,10 @@ public final class Theory {
         Map<String, Double> sum = new HashMap<>();
         Map<String, Double> most = new HashMap<>();
         from.allCalls()
-                .forEach(call ->
-                        reached(call)
-                                .forEach((to, rate) -> {
-                                    sum.merge(to, rate, Double::sum);
-                                    most.merge(to, rate, Math::max);
-                                }));
+                .forEach(call -> reached(call).forEach((to, rate) -> {
+                    sum.merge(to, rate, Double::sum);
+                    most.merge(to, rate, Math::max);
+                }));
         sum.forEach((to, rate) -> add(to, rate - most.getOrDefault(to, rate), 1));
     }
 
@@ -211,10 +198,7 @@ public final class Theory {
             architecture
                     .component(call.to())
                     .allCalls()
-                    .forEach(next ->
-                            reached(next)
-                                    .forEach((to, rate) ->
-                                            rates.merge(to, rate * part, Double::sum)));
+                    .forEach(next -> reached(next).forEach((to, rate) -> rates.merge(to, rate * part, Double::sum)));
         }
         return rates;
     }
@@ -230,12 +214,8 @@ public final class Theory {
     /// Finds the components that may fail because they, or what they call, reject requests.
     private void findFailures() {
         for (Component each : demand.callersFirst().reversed()) {
-            boolean overloaded =
-                    each.queue() < Component.UNLIMITED
-                            && demand.busyServers(each) >= each.servers();
-            if (overloaded
-                    || rejects(each)
-                    || each.allCalls().anyMatch(call -> fails.contains(call.to()))) {
+            boolean overloaded = each.queue() < Component.UNLIMITED && demand.busyServers(each) >= each.servers();
+            if (overloaded || rejects(each) || each.allCalls().anyMatch(call -> fails.contains(call.to()))) {
                 fails.add(each.name());
             }
         }

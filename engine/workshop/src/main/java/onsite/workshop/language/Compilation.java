@@ -14,8 +14,7 @@ public sealed interface Compilation<P extends AutoCloseable> {
     /// The source is wrong.
     ///
     /// @param messages at least one
-    record Rejected<P extends AutoCloseable>(List<CompilerMessage> messages)
-            implements Compilation<P> {
+    record Rejected<P extends AutoCloseable>(List<CompilerMessage> messages) implements Compilation<P> {
         public Rejected {
             messages = List.copyOf(messages);
         }

@@ -83,8 +83,7 @@ public final class CompileWorkers implements AutoCloseable {
     }
 
     /// @throws IOException if javac could not be run at all
-    public Outcome compile(Mode mode, Map<String, String> files)
-            throws IOException, InterruptedException {
+    public Outcome compile(Mode mode, Map<String, String> files) throws IOException, InterruptedException {
         Slot slot = idle.take();
         try {
             for (int attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
@@ -93,8 +92,7 @@ public final class CompileWorkers implements AutoCloseable {
                     return outcome.get();
                 }
             }
-            return attempt(slot, mode, files)
-                    .orElseThrow(() -> new IOException("the compiler was killed repeatedly"));
+            return attempt(slot, mode, files).orElseThrow(() -> new IOException("the compiler was killed repeatedly"));
         } finally {
             idle.push(slot);
         }
@@ -109,8 +107,7 @@ public final class CompileWorkers implements AutoCloseable {
         } catch (IOException e) {
             slot.discard();
             return worker.tooSlow || worker.outOfMemory()
-                    ? Optional.of(
-                            rejected("the compiler used more time or memory than it is given"))
+                    ? Optional.of(rejected("the compiler used more time or memory than it is given"))
                     : Optional.empty();
         }
     }
@@ -134,8 +131,7 @@ public final class CompileWorkers implements AutoCloseable {
         Worker worker() throws IOException {
             usedAt = System.nanoTime();
             Worker current = worker;
-            if (current != null
-                    && (current.compilations >= COMPILATIONS_MAX || !current.process.isAlive())) {
+            if (current != null && (current.compilations >= COMPILATIONS_MAX || !current.process.isAlive())) {
                 discard();
                 current = null;
             }
@@ -175,9 +171,7 @@ public final class CompileWorkers implements AutoCloseable {
         Worker(SandboxedProcess process) {
             this.process = process;
             this.requests = new OutputStreamWriter(process.input(), StandardCharsets.UTF_8);
-            this.replies =
-                    new BufferedReader(
-                            new InputStreamReader(process.output(), StandardCharsets.UTF_8));
+            this.replies = new BufferedReader(new InputStreamReader(process.output(), StandardCharsets.UTF_8));
         }
 
         Outcome compile(Mode mode, Map<String, String> files) throws IOException {
@@ -206,13 +200,12 @@ public final class CompileWorkers implements AutoCloseable {
             var messages = new ArrayList<CompilerMessage>();
             for (int i = Integer.parseInt(line()); i > 0; i--) {
                 JsonNode message = JSON.readTree(line());
-                messages.add(
-                        new CompilerMessage(
-                                message.path("file").asText(),
-                                message.path("line").asInt(),
-                                message.path("column").asInt(),
-                                message.path("error").asBoolean(),
-                                message.path("message").asText()));
+                messages.add(new CompilerMessage(
+                        message.path("file").asText(),
+                        message.path("line").asInt(),
+                        message.path("column").asInt(),
+                        message.path("error").asBoolean(),
+                        message.path("message").asText()));
             }
             var classes = new TreeMap<String, byte[]>();
             long size = 0;
@@ -223,9 +216,7 @@ public final class CompileWorkers implements AutoCloseable {
                     throw new IOException("the compiler's answer is too large");
                 }
                 int space = line.indexOf(' ');
-                classes.put(
-                        line.substring(0, space),
-                        Base64.getDecoder().decode(line.substring(space + 1)));
+                classes.put(line.substring(0, space), Base64.getDecoder().decode(line.substring(space + 1)));
             }
             if (!success && messages.isEmpty()) {
                 throw new IOException("the compiler refused without a reason");

@@ -12,10 +12,8 @@ import onsite.workshop.sandbox.MachineTrouble;
 /// Reads what a compiler printed in the usual form, `file:line:column: message`.
 final class CompilerLines {
     private static final Pattern MESSAGE =
-            Pattern.compile(
-                    "(?:\\S*/)?([\\w.+-]+\\.\\w+):(\\d+):(?:(\\d+):)? (?:(?:fatal )?error: )?(.*)");
-    private static final Pattern UNREADABLE_LIBRARY =
-            Pattern.compile("\\S+ could not import \\S+ \\(open /");
+            Pattern.compile("(?:\\S*/)?([\\w.+-]+\\.\\w+):(\\d+):(?:(\\d+):)? (?:(?:fatal )?error: )?(.*)");
+    private static final Pattern UNREADABLE_LIBRARY = Pattern.compile("\\S+ could not import \\S+ \\(open /");
     private static final int MESSAGES_MAX = 20;
 
     private CompilerLines() {}
@@ -29,13 +27,8 @@ final class CompilerLines {
                     && !matcher.group(4).startsWith("note: ")
                     && !matcher.group(4).startsWith("warning: ")
                     && messages.size() < MESSAGES_MAX) {
-                messages.add(
-                        new CompilerMessage(
-                                matcher.group(1),
-                                number(matcher.group(2)),
-                                number(matcher.group(3)),
-                                true,
-                                matcher.group(4)));
+                messages.add(new CompilerMessage(
+                        matcher.group(1), number(matcher.group(2)), number(matcher.group(3)), true, matcher.group(4)));
             }
         }
         if (messages.isEmpty()) {
@@ -49,7 +42,8 @@ final class CompilerLines {
     static Optional<String> trouble(String said) {
         boolean blamesSource = said.lines().anyMatch(MESSAGE.asMatchPredicate());
         return said.lines()
-                .filter(line -> !blamesSource || UNREADABLE_LIBRARY.matcher(line).lookingAt())
+                .filter(line ->
+                        !blamesSource || UNREADABLE_LIBRARY.matcher(line).lookingAt())
                 .filter(line -> !line.contains("/tmp/cc")) // gcc filled the sandbox's own /tmp
                 .filter(line -> MachineTrouble.in(line).isPresent())
                 .findFirst();

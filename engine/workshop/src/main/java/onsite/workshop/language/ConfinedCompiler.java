@@ -74,16 +74,11 @@ final class ConfinedCompiler {
                 throw new IOException(attempt.trouble().orElseThrow());
             }
             Path program = folder.resolve("out/program");
-            if (attempt.exit().status() == 0
-                    && Files.exists(program)
-                    && !Files.isExecutable(program)) {
+            if (attempt.exit().status() == 0 && Files.exists(program) && !Files.isExecutable(program)) {
                 throw new IOException(program + " may not be executed");
             }
-            done =
-                    attempt.exit().status() == 0
-                            && Files.isRegularFile(program, LinkOption.NOFOLLOW_LINKS);
-            return new Outcome(
-                    done ? Optional.of(folder) : Optional.empty(), attempt.said(), attempt.exit());
+            done = attempt.exit().status() == 0 && Files.isRegularFile(program, LinkOption.NOFOLLOW_LINKS);
+            return new Outcome(done ? Optional.of(folder) : Optional.empty(), attempt.said(), attempt.exit());
         } finally {
             if (!done) {
                 BuildFolder.discard(folder);
@@ -111,22 +106,18 @@ final class ConfinedCompiler {
         mounts.add(Mount.same(SHELL));
         mounts.addAll(libraries.mounts(List.of(SHELL)));
         mounts.add(Mount.same(folder.resolve("src")));
-        var confinement =
-                new Confinement(
-                        List.of(
-                                SHELL.toString(),
-                                "-c",
-                                "umask 022 && cd "
-                                        + ShellQuoting.quote(folder.toString())
-                                        + " && "
-                                        + call.script()),
-                        mounts,
-                        Optional.of(output),
-                        call.environment(),
-                        call.memoryBytes(),
-                        64,
-                        PROGRAM_BYTES_MAX,
-                        PROGRAM_BYTES_MAX);
+        var confinement = new Confinement(
+                List.of(
+                        SHELL.toString(),
+                        "-c",
+                        "umask 022 && cd " + ShellQuoting.quote(folder.toString()) + " && " + call.script()),
+                mounts,
+                Optional.of(output),
+                call.environment(),
+                call.memoryBytes(),
+                64,
+                PROGRAM_BYTES_MAX,
+                PROGRAM_BYTES_MAX);
         try (SandboxedProcess process = sandbox.start(confinement);
                 var deadline = new Deadline(process, call.secondsMax())) {
             process.input().close();
@@ -143,25 +134,21 @@ final class ConfinedCompiler {
     /// @param environment of the program
     /// @param overheadBytes that its runtime takes
     /// @param threads of its runtime
-    Compilation<StandardProgram> standard(
-            Call call, Map<String, String> environment, long overheadBytes, int threads)
+    Compilation<StandardProgram> standard(Call call, Map<String, String> environment, long overheadBytes, int threads)
             throws IOException, InterruptedException {
         Outcome outcome = compile(call);
         if (outcome.folder().isEmpty()) {
             return new Compilation.Rejected<>(CompilerLines.of(outcome));
         }
         Path folder = outcome.folder().get();
-        return new Compilation.Done<>(
-                new StandardProgram(
-                        List.of(PROGRAM.toString()),
-                        List.of(
-                                new Mount(folder.resolve("out/program"), PROGRAM),
-                                new Mount(folder.resolve("src"), HOME)),
-                        HOME,
-                        environment,
-                        overheadBytes,
-                        threads,
-                        folder));
+        return new Compilation.Done<>(new StandardProgram(
+                List.of(PROGRAM.toString()),
+                List.of(new Mount(folder.resolve("out/program"), PROGRAM), new Mount(folder.resolve("src"), HOME)),
+                HOME,
+                environment,
+                overheadBytes,
+                threads,
+                folder));
     }
 
     /// Writes files into a folder, for the sandbox's user to read.
@@ -169,9 +156,7 @@ final class ConfinedCompiler {
         for (var file : files.entrySet()) {
             // getBytes bears half of a surrogate pair, which the compiler then complains of
             Path written =
-                    Files.write(
-                            folder.resolve(file.getKey()),
-                            file.getValue().getBytes(StandardCharsets.UTF_8));
+                    Files.write(folder.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
             written.toFile().setReadable(true, false);
         }
         open(folder);

@@ -40,15 +40,13 @@ final class GoBridge {
         String head = "package main\n\nimport " + HARNESS + " \"onsite/harness\"\n";
         var bridge = new GoBridge(declared);
         bridge.out.append(head);
-        if (signature instanceof Signature.Function(var _, Signature.Answer.RoundTrip(var back))
-                && !isRaw(back)) {
+        if (signature instanceof Signature.Function(var _, Signature.Answer.RoundTrip(var back)) && !isRaw(back)) {
             bridge.line("import onsiteJson \"encoding/json\"");
         }
         for (Type.Linked node : Type.Linked.values()) {
             String name = SnakeCase.of(node.toString());
             boolean isAsked = SignatureTypes.linked(signature).contains(node);
-            if ((isAsked || declared.mentions(node.toString()))
-                    && !declared.names(node.toString())) {
+            if ((isAsked || declared.mentions(node.toString())) && !declared.names(node.toString())) {
                 files.put("onsite_" + name + ".go", "package main\n" + declaration(node, declared));
             }
             if (isAsked) {
@@ -84,29 +82,21 @@ final class GoBridge {
     /// Tells the harness where a node keeps its value and its links.
     private void fields(Type.Linked node) {
         String link = "func(n *NODE) **NODE { return &n.%s }";
-        String links =
-                switch (node) {
-                    case LIST_NODE -> link.formatted("Next");
-                    case TREE_NODE -> link.formatted("Left") + ", " + link.formatted("Right");
-                    case RANDOM_NODE -> link.formatted("Next") + ", " + link.formatted("Random");
-                    case GRAPH_NODE -> "";
-                };
-        line(
-                """
+        String links = switch (node) {
+            case LIST_NODE -> link.formatted("Next");
+            case TREE_NODE -> link.formatted("Left") + ", " + link.formatted("Right");
+            case RANDOM_NODE -> link.formatted("Next") + ", " + link.formatted("Random");
+            case GRAPH_NODE -> "";
+        };
+        line("""
                 var onsiteNODE = &%s.Nodes[NODE]{
                     Kind: "NODE",
                     Value: func(n *NODE) *int { return &n.Val },
                     Links: []func(*NODE) **NODE{%s},
                     Neighbors: %s,
                 }
-                """
-                        .formatted(
-                                HARNESS,
-                                links,
-                                links.isEmpty()
-                                        ? "func(n *NODE) *[]*NODE { return &n.Neighbors }"
-                                        : "nil")
-                        .replace("NODE", node.toString()));
+                """.formatted(HARNESS, links, links.isEmpty() ? "func(n *NODE) *[]*NODE { return &n.Neighbors }" : "nil")
+                .replace("NODE", node.toString()));
     }
 
     /// The type under our name, and under the usual one if the submission uses that.
@@ -137,11 +127,9 @@ final class GoBridge {
     /// Reads a column for each parameter, into variables that are named by a prefix and a position.
     ///
     /// @param count Go code for the number of calls
-    private void read(
-            String prefix, List<Parameter> parameters, Optional<Function> callee, String count) {
+    private void read(String prefix, List<Parameter> parameters, Optional<Function> callee, String count) {
         for (int i = 0; i < parameters.size(); i++) {
-            String reader =
-                    GoForms.reader(parameters.get(i).type(), declared(callee, parameters, i));
+            String reader = GoForms.reader(parameters.get(i).type(), declared(callee, parameters, i));
             line(prefix + i + " := " + reader + "(t.In, " + count + ")");
         }
     }
@@ -171,8 +159,7 @@ final class GoBridge {
             line("a0 := " + type + "(t.In.Rest())");
         } else {
             line("var a0 " + type);
-            line(
-                    "if err := onsiteJson.Unmarshal([]byte(t.In.Rest()), &a0); err != nil { panic(err) }");
+            line("if err := onsiteJson.Unmarshal([]byte(t.In.Rest()), &a0); err != nil { panic(err) }");
         }
         timed(back, "a0");
         writeResult(back);
@@ -191,16 +178,14 @@ final class GoBridge {
         read("a", method.parameters(), callees.function(method), "1");
         if (function.answer() instanceof Signature.Answer.NodeOf(String tree)) {
             for (int i = 0; i < method.parameters().size(); i++) {
-                line(
-                        "a%1$s[0] = onsiteTreeNode.InTree(a%2$s[0], a%1$s[0])"
-                                .formatted(i, function.position(tree)));
+                line("a%1$s[0] = onsiteTreeNode.InTree(a%2$s[0], a%1$s[0])".formatted(i, function.position(tree)));
             }
         }
         timed(method, arguments("a", method.parameters().size(), "0"));
         switch (function.answer()) {
             case Signature.Answer.Returned _, Signature.Answer.NodeOf _ -> writeResult(method);
             case Signature.Answer.RoundTrip _ ->
-                    throw new IllegalArgumentException("two processes answer a round trip");
+                throw new IllegalArgumentException("two processes answer a round trip");
             case Signature.Answer.Copy(String name) -> writeBoth(function, name);
             case Signature.Answer.Prefix(String name) -> writeBoth(function, name);
             case Signature.Answer.Argument(String name) -> {
@@ -234,11 +219,10 @@ final class GoBridge {
     /// A call of a function, or of a method on a new value of its type.
     private String call(Signature.Method asked, String arguments) {
         Optional<Function> callee = callees.function(asked);
-        String receiver =
-                callee.map(Function::receiver)
-                        .filter(type -> !type.isEmpty())
-                        .map(type -> "new(" + type + ").")
-                        .orElse("");
+        String receiver = callee.map(Function::receiver)
+                .filter(type -> !type.isEmpty())
+                .map(type -> "new(" + type + ").")
+                .orElse("");
         return receiver + callee.map(Function::name).orElse(asked.name()) + "(" + arguments + ")";
     }
 
@@ -268,13 +252,13 @@ final class GoBridge {
                 line("r%1$s := make([]%2$s, n%1$s)".formatted(m, kept));
             }
         }
-        boolean isValue =
-                constructor.filter(found -> found.results().equals(List.of(name))).isPresent();
-        String made =
-                constructor.map(Function::name).orElse("New" + name)
-                        + "("
-                        + arguments("a", type.constructor().size(), "0")
-                        + ")";
+        boolean isValue = constructor
+                .filter(found -> found.results().equals(List.of(name)))
+                .isPresent();
+        String made = constructor.map(Function::name).orElse("New" + name)
+                + "("
+                + arguments("a", type.constructor().size(), "0")
+                + ")";
         line("var target *" + name);
         line("t.Start()");
         line(isValue ? "made := " + made + "; target = &made" : "target = " + made);
@@ -295,24 +279,18 @@ final class GoBridge {
     }
 
     private void callMethod(int m, Signature.Method method, Optional<Function> callee) {
-        String call =
-                "target.%s(%s)"
-                        .formatted(
-                                callee.map(Function::name)
-                                        .orElse(GoForms.capitalized(method.name())),
-                                arguments("b" + m + "_", method.parameters().size(), "i" + m));
+        String call = "target.%s(%s)"
+                .formatted(
+                        callee.map(Function::name).orElse(GoForms.capitalized(method.name())),
+                        arguments("b" + m + "_", method.parameters().size(), "i" + m));
         if (method.result() == Type.Nothing.VOID) {
             line(call);
         } else if (isKept(method)) {
             line("r%1$s[i%1$s] = %2$s".formatted(m, call));
         } else {
             line("result := " + call);
-            line(
-                    "r%1$s[i%1$s] = t.Written(func(o []byte) []byte { return %2$s(o, result) })"
-                            .formatted(
-                                    m,
-                                    GoForms.writer(
-                                            method.result(), returned(callee, method.result()))));
+            line("r%1$s[i%1$s] = t.Written(func(o []byte) []byte { return %2$s(o, result) })"
+                    .formatted(m, GoForms.writer(method.result(), returned(callee, method.result()))));
         }
     }
 
@@ -329,10 +307,7 @@ final class GoBridge {
                 continue;
             }
             if (isKept(method)) {
-                write(
-                        method.result(),
-                        returned(callees.method(name, method), method.result()),
-                        "r" + m + "[0]");
+                write(method.result(), returned(callees.method(name, method), method.result()), "r" + m + "[0]");
             } else {
                 line("t.Out = append(t.Out, r" + m + "[0]...)");
             }

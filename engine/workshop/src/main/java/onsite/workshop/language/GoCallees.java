@@ -32,10 +32,9 @@ final class GoCallees {
         return Stream.<Predicate<String>>of(
                         asked.name()::equals,
                         name -> Names.alike(name, asked.name()),
-                        name ->
-                                asked.knownAs()
-                                        .filter(known -> Names.alike(name, known))
-                                        .isPresent())
+                        name -> asked.knownAs()
+                                .filter(known -> Names.alike(name, known))
+                                .isPresent())
                 .flatMap(fits -> there.stream().filter(each -> fits.test(each.name())))
                 .findFirst();
     }
@@ -45,21 +44,19 @@ final class GoCallees {
             return Optional.of(asked.name());
         }
         return declared.types().stream()
-                .filter(name ->
-                        Names.alike(name, asked.name())
-                                || asked.knownAs()
-                                        .filter(known -> Names.alike(name, known))
-                                        .isPresent())
+                .filter(name -> Names.alike(name, asked.name())
+                        || asked.knownAs()
+                                .filter(known -> Names.alike(name, known))
+                                .isPresent())
                 .findFirst();
     }
 
     /// `NewLRUCache`, or `Constructor` as in solutions from elsewhere.
     Optional<Function> constructor(String type) {
         return Stream.of("New" + type, "Constructor")
-                .flatMap(name ->
-                        declared.functions().stream()
-                                .filter(each -> each.receiver().isEmpty())
-                                .filter(each -> Names.alike(each.name(), name)))
+                .flatMap(name -> declared.functions().stream()
+                        .filter(each -> each.receiver().isEmpty())
+                        .filter(each -> Names.alike(each.name(), name)))
                 .findFirst();
     }
 }

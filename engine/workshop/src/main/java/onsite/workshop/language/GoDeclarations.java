@@ -12,10 +12,8 @@ import onsite.harness.BareCode;
 /// What Go source declares outside of every block, as far as a signature asks for it: read loosely,
 /// for the compiler has the last word.
 public final class GoDeclarations {
-    private static final Pattern TOKEN =
-            Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*|\\.{3}|\\n|\\S");
-    private static final Set<String> WORDS_OF_TYPES =
-            Set.of("chan", "func", "interface", "map", "struct");
+    private static final Pattern TOKEN = Pattern.compile("[\\p{L}_][\\p{L}\\p{Nd}_]*|\\.{3}|\\n|\\S");
+    private static final Set<String> WORDS_OF_TYPES = Set.of("chan", "func", "interface", "map", "struct");
 
     private final List<String> tokens;
     private final Optional<String> packageName;
@@ -31,7 +29,10 @@ public final class GoDeclarations {
     record Function(String receiver, String name, List<String> parameters, List<String> results) {}
 
     public GoDeclarations(String source) {
-        this.tokens = TOKEN.matcher(BareCode.go(source)).results().map(MatchResult::group).toList();
+        this.tokens = TOKEN.matcher(BareCode.go(source))
+                .results()
+                .map(MatchResult::group)
+                .toList();
         this.packageName = packageName(tokens);
         while (at < tokens.size()) {
             declaration();
@@ -60,7 +61,8 @@ public final class GoDeclarations {
         return types.contains(name)
                 || values.contains(name)
                 || functions.stream()
-                        .anyMatch(each -> each.receiver().isEmpty() && each.name().equals(name));
+                        .anyMatch(
+                                each -> each.receiver().isEmpty() && each.name().equals(name));
     }
 
     /// Whether the name occurs anywhere, inside of a block too.
@@ -222,8 +224,7 @@ public final class GoDeclarations {
     }
 
     private static boolean isName(String token) {
-        return !token.isEmpty()
-                && (Character.isLetter(token.codePointAt(0)) || token.charAt(0) == '_');
+        return !token.isEmpty() && (Character.isLetter(token.codePointAt(0)) || token.charAt(0) == '_');
     }
 
     private static boolean endsStatement(String token) {

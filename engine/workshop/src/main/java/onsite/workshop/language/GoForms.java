@@ -10,23 +10,22 @@ import onsite.exercise.Type;
 final class GoForms {
     static final String HARNESS = "onsiteHarness";
 
-    private static final Map<Type.Scalar, Map<String, String>> SCALARS =
-            Map.of(
-                    Type.Scalar.INT,
-                            Map.of(
-                                    "int", "Int",
-                                    "int32", "Int32",
-                                    "int64", "IntAsInt64",
-                                    "uint32", "Uint32"),
-                    Type.Scalar.LONG,
-                            Map.of(
-                                    "int", "LongAsInt",
-                                    "int32", "LongAsInt32",
-                                    "int64", "Int64",
-                                    "uint32", "LongAsUint32"),
-                    Type.Scalar.DOUBLE, Map.of("float64", "Float64"),
-                    Type.Scalar.BOOLEAN, Map.of("bool", "Bool"),
-                    Type.Scalar.STRING, Map.of("string", "String", "[]byte", "Bytes"));
+    private static final Map<Type.Scalar, Map<String, String>> SCALARS = Map.of(
+            Type.Scalar.INT,
+                    Map.of(
+                            "int", "Int",
+                            "int32", "Int32",
+                            "int64", "IntAsInt64",
+                            "uint32", "Uint32"),
+            Type.Scalar.LONG,
+                    Map.of(
+                            "int", "LongAsInt",
+                            "int32", "LongAsInt32",
+                            "int64", "Int64",
+                            "uint32", "LongAsUint32"),
+            Type.Scalar.DOUBLE, Map.of("float64", "Float64"),
+            Type.Scalar.BOOLEAN, Map.of("bool", "Bool"),
+            Type.Scalar.STRING, Map.of("string", "String", "[]byte", "Bytes"));
 
     private GoForms() {}
 
@@ -50,23 +49,20 @@ final class GoForms {
     private static Optional<String> codec(String verb, Type type, String declared) {
         return switch (type) {
             case Type.Scalar scalar ->
-                    Optional.ofNullable(SCALARS.getOrDefault(scalar, Map.of()).get(declared))
-                            .map(suffix -> HARNESS + "." + verb + suffix);
+                Optional.ofNullable(SCALARS.getOrDefault(scalar, Map.of()).get(declared))
+                        .map(suffix -> HARNESS + "." + verb + suffix);
             case Type.ArrayOf(Type element) -> slice(verb, element, declared);
             case Type.ListOf(Type element) -> slice(verb, element, declared);
             case Type.Linked linked ->
-                    Optional.of("onsite" + linked + "." + verb)
-                            .filter(_ ->
-                                    declared.equals(name(type))
-                                            || declared.equals("*" + linked.knownAs()));
+                Optional.of("onsite" + linked + "." + verb)
+                        .filter(_ -> declared.equals(name(type)) || declared.equals("*" + linked.knownAs()));
             case Type.Nothing nothing -> Optional.empty();
         };
     }
 
     private static Optional<String> slice(String verb, Type element, String declared) {
         return declared.startsWith("[]")
-                ? codec(verb, element, declared.substring(2))
-                        .map(each -> HARNESS + "." + verb + "Slice(" + each + ")")
+                ? codec(verb, element, declared.substring(2)).map(each -> HARNESS + "." + verb + "Slice(" + each + ")")
                 : Optional.empty();
     }
 
@@ -74,13 +70,13 @@ final class GoForms {
     static String name(Type type) {
         return switch (type) {
             case Type.Scalar scalar ->
-                    switch (scalar) {
-                        case INT -> "int";
-                        case LONG -> "int64";
-                        case DOUBLE -> "float64";
-                        case BOOLEAN -> "bool";
-                        case STRING -> "string";
-                    };
+                switch (scalar) {
+                    case INT -> "int";
+                    case LONG -> "int64";
+                    case DOUBLE -> "float64";
+                    case BOOLEAN -> "bool";
+                    case STRING -> "string";
+                };
             case Type.ArrayOf(Type element) -> "[]" + name(element);
             case Type.ListOf(Type element) -> "[]" + name(element);
             case Type.Linked linked -> "*" + linked;

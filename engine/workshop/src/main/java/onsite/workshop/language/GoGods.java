@@ -19,20 +19,16 @@ final class GoGods {
     static final String MEMBER = "OnsiteMember";
 
     /// The packages that solutions can use without importing them.
-    static final List<String> NAMES =
-            List.of(
-                    """
+    static final List<String> NAMES = List.of("""
                     arraylist arrayqueue arraystack avltree binaryheap btree circularbuffer \
                     doublylinkedlist hashbidimap hashmap hashset linkedhashmap linkedhashset \
                     linkedlistqueue linkedliststack priorityqueue redblacktree singlylinkedlist \
                     treebidimap treemap treeset utils\
-                    """
-                            .split(" "));
+                    """.split(" "));
 
     private static final String ROOT = "github.com/emirpasic/gods/";
     private static final int GENERIC_MINOR_MIN = 21;
-    private static final Pattern IMPORTED =
-            Pattern.compile("[\"`](" + Pattern.quote(ROOT) + "[\\w/]++)[\"`]");
+    private static final Pattern IMPORTED = Pattern.compile("[\"`](" + Pattern.quote(ROOT) + "[\\w/]++)[\"`]");
     private static final Pattern FILE = Pattern.compile("(?m)^-- (\\S+)/(\\S+) --\\R");
 
     private GoGods() {}
@@ -52,9 +48,7 @@ final class GoGods {
                         .put(head.group(2), text.substring(head.end(), end));
             }
             packages.forEach((path, files) ->
-                    files.put(
-                            "onsite.go",
-                            "package %s\nconst %s = 0\n".formatted(GoHead.name(path), MEMBER)));
+                    files.put("onsite.go", "package %s\nconst %s = 0\n".formatted(GoHead.name(path), MEMBER)));
             return packages;
         }
     }
@@ -98,11 +92,14 @@ final class GoGods {
     static Optional<String> pathOf(String name, String bare) {
         String call = "\\b" + name + "\\.";
         String typed = "NewWith\\(\\s*+(?:cmp\\.|func\\s*+\\((?![^)]*\\b(?:any|interface)\\b))";
-        if (!Pattern.compile(call + "(?:New|\\w*Comparator\\b|Sort\\()").matcher(bare).find()) {
+        if (!Pattern.compile(call + "(?:New|\\w*Comparator\\b|Sort\\()")
+                .matcher(bare)
+                .find()) {
             return Optional.empty();
         }
-        boolean isGeneric =
-                Pattern.compile(call + "(?:\\w++\\[|" + typed + ")").matcher(bare).find();
+        boolean isGeneric = Pattern.compile(call + "(?:\\w++\\[|" + typed + ")")
+                .matcher(bare)
+                .find();
         return Source.FILES_BY_PACKAGE.keySet().stream()
                 .filter(path -> path.startsWith(ROOT + "v2/") == isGeneric)
                 .filter(path -> GoHead.name(path).equals(name))

@@ -17,10 +17,8 @@ final class GoHead {
     private static final Pattern PACKAGE = Pattern.compile("\\s*+package\\s++\\w+");
     private static final Pattern IMPORT =
             Pattern.compile("[\\s;]*+import\\b(?:\\s*+\\([^)]{0,4000}+\\)|[^\\n;]{0,1000}+)");
-    private static final Pattern PATH =
-            Pattern.compile(
-                    "//[^\\n]*+|/\\*.*?\\*/|(?:(?<![\\w.])([\\w.]++)[ \\t]*+)?[\"`]([^\"`\\n]++)[\"`]",
-                    Pattern.DOTALL);
+    private static final Pattern PATH = Pattern.compile(
+            "//[^\\n]*+|/\\*.*?\\*/|(?:(?<![\\w.])([\\w.]++)[ \\t]*+)?[\"`]([^\"`\\n]++)[\"`]", Pattern.DOTALL);
     private static final Pattern USE = Pattern.compile("(?<![\\w.)\\]])([a-z][a-z0-9]*+)\\.[A-Z]");
     private static final String OUR_PACKAGE = "package solution";
 
@@ -30,8 +28,7 @@ final class GoHead {
     private static final Map<String, String> PATHS = new HashMap<>();
 
     static {
-        String members =
-                """
+        String members = """
                 bufio NewReader, bytes Equal, container/heap Init, container/list New, container/ring New,
                 errors New, fmt Sprint, io EOF, log Println, math Abs, math/big NewInt, math/bits Len,
                 math/rand Intn, os Exit, reflect DeepEqual, regexp MustCompile, runtime GC, sort Ints,
@@ -84,15 +81,10 @@ final class GoHead {
         // the compiler restarts its line and column numbers after such a comment
         return end == 0
                 ? OUR_PACKAGE + added + ";/*line :1:1*/" + source
-                : OUR_PACKAGE
-                        + ";/*line :1:1*/"
-                        + source.substring(0, end)
-                        + added
-                        + source.substring(end);
+                : OUR_PACKAGE + ";/*line :1:1*/" + source.substring(0, end) + added + source.substring(end);
     }
 
-    private static List<String> missing(
-            String bare, int from, Map<String, String> imported, GoDeclarations declared) {
+    private static List<String> missing(String bare, int from, Map<String, String> imported, GoDeclarations declared) {
         Set<String> used = new TreeSet<>();
         Matcher use = USE.matcher(bare).region(from, bare.length());
         while (use.find()) {
@@ -102,8 +94,7 @@ final class GoHead {
         }
         used.removeIf(name -> imported.containsKey(name) || declared.names(name));
         return used.stream()
-                .map(name ->
-                        Optional.ofNullable(PATHS.get(name)).or(() -> GoGods.pathOf(name, bare)))
+                .map(name -> Optional.ofNullable(PATHS.get(name)).or(() -> GoGods.pathOf(name, bare)))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -9,14 +9,11 @@ import java.util.regex.Pattern;
 /// Finds the packages of Go's standard library that a program imports and may have.
 final class GoImports {
     private static final Pattern STATEMENT =
-            Pattern.compile(
-                    "(?m)(?:^|;|\\*/)[ \\t]*+import\\b(?:\\s*+\\([^)]{0,4000}+|[^\\n;]{0,200}+)");
+            Pattern.compile("(?m)(?:^|;|\\*/)[ \\t]*+import\\b(?:\\s*+\\([^)]{0,4000}+|[^\\n;]{0,200}+)");
     private static final Pattern PATH = Pattern.compile("[\"`]([a-z][a-z0-9/]{0,40})[\"`]");
-    private static final Pattern REFUSED =
-            Pattern.compile(
-                    "C|embed|plugin|os/exec|runtime/(?:cgo|race|[am]san)|expvar|log/syslog|crypto/tls|net(?:/(?!url|netip).*)?");
-    private static final Pattern PRIVATE =
-            Pattern.compile("\\b(?:internal|vendor|testdata|cmd|builtin)\\b|//|/$");
+    private static final Pattern REFUSED = Pattern.compile(
+            "C|embed|plugin|os/exec|runtime/(?:cgo|race|[am]san)|expvar|log/syslog|crypto/tls|net(?:/(?!url|netip).*)?");
+    private static final Pattern PRIVATE = Pattern.compile("\\b(?:internal|vendor|testdata|cmd|builtin)\\b|//|/$");
 
     private GoImports() {}
 
@@ -25,15 +22,15 @@ final class GoImports {
         return REFUSED.matcher(path).matches();
     }
 
-    static List<String> standard(
-            Collection<String> sources, Path goRoot, Collection<String> except) {
+    static List<String> standard(Collection<String> sources, Path goRoot, Collection<String> except) {
         return sources.stream()
                 .flatMap(source -> STATEMENT.matcher(source).results())
                 .flatMap(statement -> PATH.matcher(statement.group()).results())
                 .map(path -> path.group(1))
                 .distinct()
-                .filter(path ->
-                        !except.contains(path) && !isRefused(path) && !PRIVATE.matcher(path).find())
+                .filter(path -> !except.contains(path)
+                        && !isRefused(path)
+                        && !PRIVATE.matcher(path).find())
                 .filter(path -> hasSources(goRoot.resolve("src").resolve(path).toFile()))
                 .toList();
     }

@@ -19,19 +19,18 @@ final class GoMessages {
     private GoMessages() {}
 
     /// @param misfits a sentence with the changes that the signature requires
-    static List<CompilerMessage> of(
-            ConfinedCompiler.Outcome outcome, Supplier<Optional<String>> misfits) {
+    static List<CompilerMessage> of(ConfinedCompiler.Outcome outcome, Supplier<Optional<String>> misfits) {
         var messages = new ArrayList<>(CompilerLines.of(outcome));
-        List<CompilerMessage> missing =
-                messages.stream().flatMap(message -> missingLibrary(message).stream()).toList();
+        List<CompilerMessage> missing = messages.stream()
+                .flatMap(message -> missingLibrary(message).stream())
+                .toList();
         if (!missing.isEmpty()) {
             return missing;
         }
-        List<String> ofJudge =
-                messages.stream()
-                        .filter(GoMessages::isOfJudge)
-                        .map(message -> Judgement.MISFIT + message.message())
-                        .toList();
+        List<String> ofJudge = messages.stream()
+                .filter(GoMessages::isOfJudge)
+                .map(message -> Judgement.MISFIT + message.message())
+                .toList();
         if (!ofJudge.isEmpty()) {
             messages.removeIf(GoMessages::isOfJudge);
             if (messages.isEmpty()) { // otherwise the code doesn't compile even without the judge
@@ -49,17 +48,14 @@ final class GoMessages {
         if (!path.lookingAt()) {
             return Optional.empty();
         }
-        String sentence =
-                GoImports.isRefused(path.group(1))
-                        ? "Onsite leaves out the package "
-                                + path.group(1)
-                                + " on purpose: code here can't use the network, C, other programs or the host's files"
-                        : "the library "
-                                + path.group(1)
-                                + " is missing: Onsite has Go's standard library, and emirpasic/gods (its v2 needs Go 1.21)";
-        return Optional.of(
-                new CompilerMessage(
-                        message.file(), message.line(), message.column(), true, sentence));
+        String sentence = GoImports.isRefused(path.group(1))
+                ? "Onsite leaves out the package "
+                        + path.group(1)
+                        + " on purpose: code here can't use the network, C, other programs or the host's files"
+                : "the library "
+                        + path.group(1)
+                        + " is missing: Onsite has Go's standard library, and emirpasic/gods (its v2 needs Go 1.21)";
+        return Optional.of(new CompilerMessage(message.file(), message.line(), message.column(), true, sentence));
     }
 
     private static boolean isOfJudge(CompilerMessage message) {

@@ -53,10 +53,7 @@ public final class GoMisfits {
     private void type(Signature.ClassOf original) {
         Optional<String> accepted = callees.type(original);
         Signature.ClassOf asked =
-                new Signature.ClassOf(
-                        accepted.orElse(original.name()),
-                        original.constructor(),
-                        original.methods());
+                new Signature.ClassOf(accepted.orElse(original.name()), original.constructor(), original.methods());
         String type = accepted.or(this::onlyTypeWithMethods).orElse(asked.name());
         asked.methods().forEach(method -> callees.method(type, method).ifPresent(used::add));
         if (accepted.isEmpty()) {
@@ -84,12 +81,11 @@ public final class GoMisfits {
     }
 
     private Optional<String> onlyTypeWithMethods() {
-        List<String> types =
-                declared.functions().stream()
-                        .map(Function::receiver)
-                        .filter(receiver -> !receiver.isEmpty())
-                        .distinct()
-                        .toList();
+        List<String> types = declared.functions().stream()
+                .map(Function::receiver)
+                .filter(receiver -> !receiver.isEmpty())
+                .distinct()
+                .toList();
         return types.size() == 1 ? Optional.of(types.getFirst()) : Optional.empty();
     }
 
@@ -111,12 +107,11 @@ public final class GoMisfits {
             }
             return;
         }
-        List<Function> others =
-                declared.functions().stream()
-                        .filter(each -> each.receiver().equals(receiver))
-                        .filter(each -> !each.name().equals("main") && !each.name().equals("init"))
-                        .filter(each -> !used.contains(each))
-                        .toList();
+        List<Function> others = declared.functions().stream()
+                .filter(each -> each.receiver().equals(receiver))
+                .filter(each -> !each.name().equals("main") && !each.name().equals("init"))
+                .filter(each -> !used.contains(each))
+                .toList();
         if (others.size() != 1) {
             changes.add("add " + line);
             return;
@@ -143,7 +138,6 @@ public final class GoMisfits {
                 + "("
                 + String.join(", ", function.parameters())
                 + ")"
-                + (function.results().size() > 1 ? " (" + results + ")" : " " + results)
-                        .stripTrailing();
+                + (function.results().size() > 1 ? " (" + results + ")" : " " + results).stripTrailing();
     }
 }

@@ -10,8 +10,7 @@ import onsite.harness.BareCode;
 /// A second package would have to be compiled separately, which takes a tenth of the time to a
 /// verdict. Line numbers don't change.
 final class GoProgram {
-    private static final Pattern CLAUSE =
-            Pattern.compile("\\bpackage\\s+([\\p{L}_][\\p{L}\\p{Nd}_]*)");
+    private static final Pattern CLAUSE = Pattern.compile("\\bpackage\\s+([\\p{L}_][\\p{L}\\p{Nd}_]*)");
     private static final Pattern MAIN = Pattern.compile("\\bfunc\\s+(main)\\s*\\(");
 
     private GoProgram() {}

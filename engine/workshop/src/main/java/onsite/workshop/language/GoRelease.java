@@ -14,8 +14,7 @@ import onsite.workshop.sandbox.Programs;
 ///
 /// @param root its GOROOT, without symbolic links
 /// @param version such as `1.19.8` or `1.22rc1`
-record GoRelease(Path root, String version, int major, int minor, int patch)
-        implements Comparable<GoRelease> {
+record GoRelease(Path root, String version, int major, int minor, int patch) implements Comparable<GoRelease> {
     /// The first that knows GOMEMLIMIT, by which a program collects garbage before it reaches its
     /// bound. Generics, which the harness is written with, are one release older.
     static final int OLDEST_MINOR = 19;
@@ -23,17 +22,15 @@ record GoRelease(Path root, String version, int major, int minor, int patch)
     private static final int BEFORE_ITS_RELEASE = -1;
     private static final Pattern VERSION =
             Pattern.compile("go((\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4})|((?:rc|beta)\\d+))?)");
-    private static final Comparator<GoRelease> BY_VERSION =
-            Comparator.comparingInt(GoRelease::major)
-                    .thenComparingInt(GoRelease::minor)
-                    .thenComparingInt(GoRelease::patch);
+    private static final Comparator<GoRelease> BY_VERSION = Comparator.comparingInt(GoRelease::major)
+            .thenComparingInt(GoRelease::minor)
+            .thenComparingInt(GoRelease::patch);
 
     /// What newer releases brought that solutions often use.
-    private static final List<Novelty> NOVELTIES =
-            List.of(
-                    new Novelty(21, "min, max, clear and the packages slices, maps and cmp"),
-                    new Novelty(22, "range over an integer"),
-                    new Novelty(23, "range over a function"));
+    private static final List<Novelty> NOVELTIES = List.of(
+            new Novelty(21, "min, max, clear and the packages slices, maps and cmp"),
+            new Novelty(22, "range over an integer"),
+            new Novelty(23, "range over a function"));
 
     private record Novelty(int minor, String what) {}
 
@@ -41,17 +38,16 @@ record GoRelease(Path root, String version, int major, int minor, int patch)
     ///
     /// The environment of whoever started us has no say: GOROOT would make every `go` the same one.
     static Optional<GoRelease> ask(Path program) {
-        return Programs.outputOf(
-                        List.of(
-                                "/usr/bin/env",
-                                "-u",
-                                "GOROOT",
-                                "GOTOOLCHAIN=local",
-                                "GOENV=off",
-                                program.toString(),
-                                "env",
-                                "GOROOT",
-                                "GOVERSION"))
+        return Programs.outputOf(List.of(
+                        "/usr/bin/env",
+                        "-u",
+                        "GOROOT",
+                        "GOTOOLCHAIN=local",
+                        "GOENV=off",
+                        program.toString(),
+                        "env",
+                        "GOROOT",
+                        "GOVERSION"))
                 .map(output -> output.lines().toList())
                 .filter(lines -> lines.size() >= 2)
                 .flatMap(lines -> read(Path.of(lines.get(0)), lines.get(1)));
@@ -65,13 +61,12 @@ record GoRelease(Path root, String version, int major, int minor, int patch)
             return Optional.empty();
         }
         int patch = matcher.group(4) == null ? 0 : Integer.parseInt(matcher.group(4));
-        return Optional.of(
-                new GoRelease(
-                        real(root),
-                        matcher.group(1),
-                        Integer.parseInt(matcher.group(2)),
-                        Integer.parseInt(matcher.group(3)),
-                        matcher.group(5) == null ? patch : BEFORE_ITS_RELEASE));
+        return Optional.of(new GoRelease(
+                real(root),
+                matcher.group(1),
+                Integer.parseInt(matcher.group(2)),
+                Integer.parseInt(matcher.group(3)),
+                matcher.group(5) == null ? patch : BEFORE_ITS_RELEASE));
     }
 
     private static Path real(Path root) {

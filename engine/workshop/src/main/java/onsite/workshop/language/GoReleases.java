@@ -20,11 +20,8 @@ import onsite.workshop.sandbox.Programs;
 /// @param named a GOROOT or a `go` program
 record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoRelease> chosen) {
     private static final String WANTED = "Go 1." + GoRelease.OLDEST_MINOR + " or newer";
-    private static final List<Path> USUAL =
-            List.of(
-                    Path.of("/usr/local/go/bin/go"),
-                    Path.of("/usr/lib/golang/bin/go"),
-                    Path.of("/opt/homebrew/bin/go"));
+    private static final List<Path> USUAL = List.of(
+            Path.of("/usr/local/go/bin/go"), Path.of("/usr/lib/golang/bin/go"), Path.of("/opt/homebrew/bin/go"));
 
     /// Debian's releases, beside each other.
     private static final Path LIBRARIES = Path.of("/usr/lib");
@@ -82,9 +79,7 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
     }
 
     Toolchain toolchain() {
-        return chosen.map(release ->
-                        Toolchain.found(
-                                Language.GO, release.version(), release.root(), remarks(release)))
+        return chosen.map(release -> Toolchain.found(Language.GO, release.version(), release.root(), remarks(release)))
                 .orElseGet(() -> Toolchain.missing(Language.GO, advice()));
     }
 
@@ -93,35 +88,28 @@ record GoReleases(List<GoRelease> found, Optional<Path> named, Optional<GoReleas
         if (named.isPresent()) {
             return "ONSITE_GO names " + named.get() + ", but Onsite needs " + WANTED;
         }
-        String unusable =
-                found.isEmpty()
-                        ? ""
-                        : " (found, but of no use: Go "
-                                + found.stream()
-                                        .map(GoRelease::toString)
-                                        .collect(Collectors.joining("; "))
-                                + ")";
+        String unusable = found.isEmpty()
+                ? ""
+                : " (found, but of no use: Go "
+                        + found.stream().map(GoRelease::toString).collect(Collectors.joining("; "))
+                        + ")";
         return "install " + WANTED + ", such as: apt-get install golang-go" + unusable;
     }
 
     private List<String> remarks(GoRelease release) {
         var remarks = new ArrayList<String>();
-        String others =
-                found.stream()
-                        .filter(each -> !each.equals(release))
-                        .map(GoRelease::toString)
-                        .collect(Collectors.joining("; "));
+        String others = found.stream()
+                .filter(each -> !each.equals(release))
+                .map(GoRelease::toString)
+                .collect(Collectors.joining("; "));
         if (!others.isEmpty()) {
-            remarks.add(
-                    "The newest Go is used. Also found: "
-                            + others
-                            + ". To use another one, set ONSITE_GO to its folder.");
+            remarks.add("The newest Go is used. Also found: "
+                    + others
+                    + ". To use another one, set ONSITE_GO to its folder.");
         }
         if (!release.lacks().isEmpty()) {
             remarks.add(
-                    "Go solutions can't use what this Go does not have: "
-                            + String.join("; ", release.lacks())
-                            + ".");
+                    "Go solutions can't use what this Go does not have: " + String.join("; ", release.lacks()) + ".");
         }
         return remarks;
     }

@@ -15,21 +15,20 @@ final class GoStarter {
         return "package solution\n\n"
                 + switch (signature) {
                     case Signature.Function function ->
-                            function.methods().stream()
-                                    .map(method ->
-                                            "func " + method.name() + shape(method) + body(method))
-                                    .collect(Collectors.joining("\n"));
+                        function.methods().stream()
+                                .map(method -> "func " + method.name() + shape(method) + body(method))
+                                .collect(Collectors.joining("\n"));
                     case Signature.ClassOf type ->
-                            "type "
-                                    + type.name()
-                                    + " struct {\n}\n\n"
-                                    + constructor(type)
-                                    + " {\n\treturn &"
-                                    + type.name()
-                                    + "{}\n}\n"
-                                    + type.methods().stream()
-                                            .map(method -> "\n" + head(type, method) + body(method))
-                                            .collect(Collectors.joining());
+                        "type "
+                                + type.name()
+                                + " struct {\n}\n\n"
+                                + constructor(type)
+                                + " {\n\treturn &"
+                                + type.name()
+                                + "{}\n}\n"
+                                + type.methods().stream()
+                                        .map(method -> "\n" + head(type, method) + body(method))
+                                        .collect(Collectors.joining());
                 };
     }
 
@@ -74,11 +73,11 @@ final class GoStarter {
     private static String emptyValue(Type type) {
         return switch (type) {
             case Type.Scalar scalar ->
-                    switch (scalar) {
-                        case INT, LONG, DOUBLE -> "0";
-                        case BOOLEAN -> "false";
-                        case STRING -> "\"\"";
-                    };
+                switch (scalar) {
+                    case INT, LONG, DOUBLE -> "0";
+                    case BOOLEAN -> "false";
+                    case STRING -> "\"\"";
+                };
             case Type.ArrayOf array -> "nil";
             case Type.ListOf list -> "nil";
             case Type.Linked linked -> "nil";

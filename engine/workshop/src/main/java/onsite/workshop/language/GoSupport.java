@@ -31,12 +31,7 @@ public final class GoSupport implements LanguageSupport {
 
     /// @param toolchains the folder for the compiled standard library
     /// @param named the Go to use, its folder or its program, rather than the newest
-    public GoSupport(
-            Sandbox sandbox,
-            SharedLibraries libraries,
-            Path toolchains,
-            Path cache,
-            Optional<Path> named)
+    public GoSupport(Sandbox sandbox, SharedLibraries libraries, Path toolchains, Path cache, Optional<Path> named)
             throws IOException {
         this.sandbox = sandbox;
         this.installation = new Lazy<>(() -> find(named, toolchains));
@@ -45,8 +40,7 @@ public final class GoSupport implements LanguageSupport {
 
     private static Installation find(Optional<Path> named, Path toolchains) {
         GoReleases releases = GoReleases.find(named);
-        return new Installation(
-                releases, releases.chosen().map(release -> new GoToolchain(release, toolchains)));
+        return new Installation(releases, releases.chosen().map(release -> new GoToolchain(release, toolchains)));
     }
 
     Optional<GoToolchain> go() {
@@ -94,15 +88,12 @@ public final class GoSupport implements LanguageSupport {
         String packageName = declared.packageName().orElse("solution");
         var files = new TreeMap<>(submission.files());
         files.replaceAll((name, source) ->
-                name.endsWith(".go")
-                        ? GoProgram.of(GoHead.completed(source, declared), packageName)
-                        : source);
+                name.endsWith(".go") ? GoProgram.of(GoHead.completed(source, declared), packageName) : source);
         files.putAll(GoBridge.files(signature, declared));
         ConfinedCompiler.Outcome outcome = compiler.compile(found.call(files));
         return outcome.folder().isPresent()
                 ? new Compilation.Done<>(new Binary(outcome.folder().get(), signature))
-                : new Compilation.Rejected<>(
-                        GoMessages.of(outcome, () -> GoMisfits.of(signature, declared)));
+                : new Compilation.Rejected<>(GoMessages.of(outcome, () -> GoMisfits.of(signature, declared)));
     }
 
     @Override
@@ -130,20 +121,15 @@ public final class GoSupport implements LanguageSupport {
         @Override
         public SandboxedProcess start(Limits limits) throws IOException {
             Path program = folder.resolve("out/program");
-            return sandbox.start(
-                    new Confinement(
-                            List.of("/program"),
-                            List.of(new Mount(program, Path.of("/program"))),
-                            Optional.empty(),
-                            Map.of(
-                                    "GOMEMLIMIT",
-                                    limits.memoryBytes() + "B",
-                                    "GOTRACEBACK",
-                                    "single"),
-                            limits.memoryBytes() + RUNTIME_BYTES,
-                            limits.processes(),
-                            1 << 20,
-                            1 << 20));
+            return sandbox.start(new Confinement(
+                    List.of("/program"),
+                    List.of(new Mount(program, Path.of("/program"))),
+                    Optional.empty(),
+                    Map.of("GOMEMLIMIT", limits.memoryBytes() + "B", "GOTRACEBACK", "single"),
+                    limits.memoryBytes() + RUNTIME_BYTES,
+                    limits.processes(),
+                    1 << 20,
+                    1 << 20));
         }
 
         @Override

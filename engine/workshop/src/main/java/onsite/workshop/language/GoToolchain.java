@@ -28,56 +28,55 @@ import onsite.workshop.sandbox.ShellQuoting;
 /// submission, that the standard library is up to date, and wants a cache that it can write to. No
 /// `#cgo` line or build directive has a say either.
 final class GoToolchain implements AutoCloseable {
-    private static final List<String> COMMON =
-            List.of(
-                    "bufio",
-                    "bytes",
-                    "cmp",
-                    "container/heap",
-                    "container/list",
-                    "container/ring",
-                    "context",
-                    "crypto/md5",
-                    "crypto/sha1",
-                    "crypto/sha256",
-                    "encoding/binary",
-                    "encoding/hex",
-                    "encoding/json",
-                    "errors",
-                    "fmt",
-                    "hash/crc32",
-                    "hash/fnv",
-                    "hash/maphash",
-                    "io",
-                    "iter",
-                    "log",
-                    "maps",
-                    "math",
-                    "math/big",
-                    "math/bits",
-                    "math/cmplx",
-                    "math/rand",
-                    "math/rand/v2",
-                    "os",
-                    "reflect",
-                    "regexp",
-                    "runtime",
-                    "runtime/debug",
-                    "slices",
-                    "sort",
-                    "strconv",
-                    "strings",
-                    "sync",
-                    "sync/atomic",
-                    "syscall",
-                    "testing",
-                    "text/tabwriter",
-                    "time",
-                    "unicode",
-                    "unicode/utf16",
-                    "unicode/utf8",
-                    "unique",
-                    "unsafe");
+    private static final List<String> COMMON = List.of(
+            "bufio",
+            "bytes",
+            "cmp",
+            "container/heap",
+            "container/list",
+            "container/ring",
+            "context",
+            "crypto/md5",
+            "crypto/sha1",
+            "crypto/sha256",
+            "encoding/binary",
+            "encoding/hex",
+            "encoding/json",
+            "errors",
+            "fmt",
+            "hash/crc32",
+            "hash/fnv",
+            "hash/maphash",
+            "io",
+            "iter",
+            "log",
+            "maps",
+            "math",
+            "math/big",
+            "math/bits",
+            "math/cmplx",
+            "math/rand",
+            "math/rand/v2",
+            "os",
+            "reflect",
+            "regexp",
+            "runtime",
+            "runtime/debug",
+            "slices",
+            "sort",
+            "strconv",
+            "strings",
+            "sync",
+            "sync/atomic",
+            "syscall",
+            "testing",
+            "text/tabwriter",
+            "time",
+            "unicode",
+            "unicode/utf16",
+            "unicode/utf8",
+            "unique",
+            "unsafe");
 
     /// Leaves out debug information. The linker would read it even when told to drop it, which
     /// takes a fifth of its time. Panics show their line numbers without it.
@@ -98,9 +97,7 @@ final class GoToolchain implements AutoCloseable {
     GoToolchain(GoRelease release, Path cache) {
         this.release = release;
         int contents = (GoBridge.resource("harness.go") + COMMON).hashCode();
-        this.folder =
-                cache.toAbsolutePath()
-                        .resolve("go-" + release.version() + "-" + Integer.toHexString(contents));
+        this.folder = cache.toAbsolutePath().resolve("go-" + release.version() + "-" + Integer.toHexString(contents));
     }
 
     private Path root() {
@@ -115,8 +112,7 @@ final class GoToolchain implements AutoCloseable {
     /// Compiles and links a program of `package main`.
     ///
     /// @param sources by name, with other files that the program reads
-    ConfinedCompiler.Call call(Map<String, String> sources)
-            throws IOException, InterruptedException {
+    ConfinedCompiler.Call call(Map<String, String> sources) throws IOException, InterruptedException {
         var importcfg = new StringBuilder(importcfg(folder.resolve(PACKAGES)));
         for (String path : GoImports.standard(sources.values(), root(), COMMON)) {
             if (importcfg.indexOf("packagefile " + path + "=") < 0) {
@@ -159,10 +155,7 @@ final class GoToolchain implements AutoCloseable {
     private String importcfg(Path packages) throws IOException {
         return Files.readAllLines(packages).stream()
                 .map(line ->
-                        "packagefile "
-                                + line.replaceFirst(
-                                        "=", "=" + Matcher.quoteReplacement(folder + "/"))
-                                + "\n")
+                        "packagefile " + line.replaceFirst("=", "=" + Matcher.quoteReplacement(folder + "/")) + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -176,13 +169,11 @@ final class GoToolchain implements AutoCloseable {
         CacheFile.makeOnce(
                 packages,
                 () -> {
-                    Set<String> common =
-                            Files.readAllLines(folder.resolve(PACKAGES)).stream()
-                                    .map(line -> line.substring(0, line.indexOf('=')))
-                                    .collect(Collectors.toSet());
+                    Set<String> common = Files.readAllLines(folder.resolve(PACKAGES)).stream()
+                            .map(line -> line.substring(0, line.indexOf('=')))
+                            .collect(Collectors.toSet());
                     List<String> lines = compileInto(home.resolve("std"), List.of(path), common);
-                    CacheFile.write(
-                            packages, String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+                    CacheFile.write(packages, String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
                 },
                 home.resolve("std"));
         return packages;
@@ -190,21 +181,17 @@ final class GoToolchain implements AutoCloseable {
 
     /// @param importcfg lists everything that the package imports
     /// @return the package's archive
-    private Path compiledGods(String path, String importcfg)
-            throws IOException, InterruptedException {
+    private Path compiledGods(String path, String importcfg) throws IOException, InterruptedException {
         Path home = folder.resolve(GoGods.VERSION).resolve(path.replace('/', '_'));
         Path archive = home.resolve("package.a");
-        CacheFile.makeOnce(
-                archive,
-                () -> {
-                    var sources = new ArrayList<Path>();
-                    for (var file : GoGods.files(path).entrySet()) {
-                        sources.add(
-                                Files.writeString(home.resolve(file.getKey()), file.getValue()));
-                    }
-                    Path imports = Files.writeString(home.resolve("importcfg"), importcfg);
-                    compilePackage(path, imports, sources, archive);
-                });
+        CacheFile.makeOnce(archive, () -> {
+            var sources = new ArrayList<Path>();
+            for (var file : GoGods.files(path).entrySet()) {
+                sources.add(Files.writeString(home.resolve(file.getKey()), file.getValue()));
+            }
+            Path imports = Files.writeString(home.resolve("importcfg"), importcfg);
+            compilePackage(path, imports, sources, archive);
+        });
         return archive;
     }
 
@@ -226,8 +213,7 @@ final class GoToolchain implements AutoCloseable {
                     .filter(Files::isExecutable)
                     .findFirst()
                     .map(Path::toString)
-                    .orElseThrow(
-                            () -> new IOException("Go's " + name + " is missing under " + tools));
+                    .orElseThrow(() -> new IOException("Go's " + name + " is missing under " + tools));
         }
     }
 
@@ -235,10 +221,7 @@ final class GoToolchain implements AutoCloseable {
     /// or a minute.
     void prepare() throws IOException, InterruptedException {
         CacheFile.makeOnce(
-                folder.resolve(PACKAGES),
-                this::compileLibrary,
-                folder.resolve("std"),
-                folder.resolve("harness.a"));
+                folder.resolve(PACKAGES), this::compileLibrary, folder.resolve("std"), folder.resolve("harness.a"));
         BuildFolder.delete(folder.resolve(BUILD_CACHE)); // where older versions kept it
     }
 
@@ -261,26 +244,20 @@ final class GoToolchain implements AutoCloseable {
 
     private void compileLibrary() throws IOException, InterruptedException {
         var lines = new ArrayList<>(compileInto(folder.resolve("std"), COMMON, Set.of()));
-        Path importcfg =
-                Files.write(
-                        folder.resolve("importcfg.std"),
-                        lines.stream().map(line -> "packagefile " + line).toList());
-        Path source =
-                Files.writeString(folder.resolve("harness.go"), GoBridge.resource("harness.go"));
+        Path importcfg = Files.write(
+                folder.resolve("importcfg.std"),
+                lines.stream().map(line -> "packagefile " + line).toList());
+        Path source = Files.writeString(folder.resolve("harness.go"), GoBridge.resource("harness.go"));
         compilePackage("onsite/harness", importcfg, List.of(source), folder.resolve("harness.a"));
         lines.add("onsite/harness=harness.a");
-        CacheFile.write(
-                folder.resolve(PACKAGES),
-                String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+        CacheFile.write(folder.resolve(PACKAGES), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 
     /// Compiles packages and what they need, one `path=archive` a line. A package that came with a
     /// later release is left out.
-    private String listExports(List<String> paths, Path home)
-            throws IOException, InterruptedException {
+    private String listExports(List<String> paths, Path home) throws IOException, InterruptedException {
         String go = root().resolve("bin/go").toString();
-        Set<String> present =
-                run(List.of(go, "list", "std"), home).lines().collect(Collectors.toSet());
+        Set<String> present = run(List.of(go, "list", "std"), home).lines().collect(Collectors.toSet());
         var command = new ArrayList<>(List.of(go, "list", "-export", "-deps"));
         command.addAll(List.of("-trimpath", "-gcflags=all=" + NO_DEBUGGER));
         command.addAll(List.of("-f", "{{.ImportPath}}={{.Export}}"));
@@ -301,16 +278,14 @@ final class GoToolchain implements AutoCloseable {
         }
         process.getOutputStream().close();
         // Not through a file, which a full disk would leave empty.
-        CompletableFuture<List<String>> errors =
-                CompletableFuture.supplyAsync(
-                        () -> process.errorReader().lines().toList(),
-                        Thread.ofPlatform().daemon()::start);
+        CompletableFuture<List<String>> errors = CompletableFuture.supplyAsync(
+                () -> process.errorReader().lines().toList(),
+                Thread.ofPlatform().daemon()::start);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (!process.waitFor(5, TimeUnit.MINUTES) || process.exitValue() != 0) {
             process.toHandle().destroyForcibly(); // leaves its streams open
-            throw new IOException(
-                    "Go could not be prepared: "
-                            + errors.join().stream().limit(5).collect(Collectors.joining("; ")));
+            throw new IOException("Go could not be prepared: "
+                    + errors.join().stream().limit(5).collect(Collectors.joining("; ")));
         }
         return output;
     }
@@ -321,10 +296,11 @@ final class GoToolchain implements AutoCloseable {
     public void close() {
         closed = true;
         running.ifPresent(process -> {
-            List<ProcessHandle> all =
-                    Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList();
+            List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
+                    .toList();
             all.forEach(ProcessHandle::destroyForcibly);
-            all.forEach(each -> each.onExit().completeOnTimeout(each, 5, TimeUnit.SECONDS).join());
+            all.forEach(each ->
+                    each.onExit().completeOnTimeout(each, 5, TimeUnit.SECONDS).join());
         });
     }
 

@@ -35,17 +35,15 @@ final class HarnessJar {
         collect(Signature.class, entries);
         Path folder = cache.resolve("harness-" + digest(entries));
         Path jar = folder.resolve("harness.jar");
-        CacheFile.makeOnce(
-                jar,
-                () -> {
-                    // An ahead-of-time cache only fits the very file that it was made from.
-                    try (var stale = Files.newDirectoryStream(folder, "*.aot")) {
-                        for (Path each : stale) {
-                            Files.deleteIfExists(each);
-                        }
-                    }
-                    CacheFile.write(jar, packed(entries));
-                });
+        CacheFile.makeOnce(jar, () -> {
+            // An ahead-of-time cache only fits the very file that it was made from.
+            try (var stale = Files.newDirectoryStream(folder, "*.aot")) {
+                for (Path each : stale) {
+                    Files.deleteIfExists(each);
+                }
+            }
+            CacheFile.write(jar, packed(entries));
+        });
         return folder;
     }
 
@@ -54,8 +52,7 @@ final class HarnessJar {
         try (var out = new JarOutputStream(bytes)) {
             for (var entry : entries.entrySet()) {
                 var jarEntry = new JarEntry(entry.getKey());
-                jarEntry.setTime(
-                        315_532_800_000L); // 1980, so that the same classes make the same jar
+                jarEntry.setTime(315_532_800_000L); // 1980, so that the same classes make the same jar
                 out.putNextEntry(jarEntry);
                 out.write(entry.getValue());
                 out.closeEntry();
@@ -92,16 +89,13 @@ final class HarnessJar {
 
     private static void collect(Path root, Map<String, byte[]> entries) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
-            files.filter(file -> file.toString().endsWith(".class"))
-                    .forEach(file -> {
-                        try {
-                            entries.put(
-                                    root.relativize(file).toString().replace('\\', '/'),
-                                    Files.readAllBytes(file));
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    });
+            files.filter(file -> file.toString().endsWith(".class")).forEach(file -> {
+                try {
+                    entries.put(root.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
         }
     }
 

@@ -54,11 +54,10 @@ public final class JavaProgram implements Program {
     /// Classes as the workers read them.
     public static String lines(Map<String, byte[]> classes) {
         var lines = new StringBuilder().append(classes.size()).append('\n');
-        classes.forEach((name, bytes) ->
-                lines.append(name)
-                        .append(' ')
-                        .append(Base64.getEncoder().encodeToString(bytes))
-                        .append('\n'));
+        classes.forEach((name, bytes) -> lines.append(name)
+                .append(' ')
+                .append(Base64.getEncoder().encodeToString(bytes))
+                .append('\n'));
         return lines.toString();
     }
 
@@ -66,8 +65,7 @@ public final class JavaProgram implements Program {
     public boolean isSameAs(JavaProgram other) {
         return classes.keySet().equals(other.classes.keySet())
                 && classes.entrySet().stream()
-                        .allMatch(type ->
-                                Arrays.equals(type.getValue(), other.classes.get(type.getKey())));
+                        .allMatch(type -> Arrays.equals(type.getValue(), other.classes.get(type.getKey())));
     }
 
     @Override

@@ -14,22 +14,22 @@ final class JavaStarter {
         return imports
                 + switch (signature) {
                     case Signature.Function function ->
-                            "class Solution {\n"
-                                    + function.methods().stream()
-                                            .map(JavaStarter::method)
-                                            .collect(Collectors.joining("\n"))
-                                    + "}\n";
+                        "class Solution {\n"
+                                + function.methods().stream()
+                                        .map(JavaStarter::method)
+                                        .collect(Collectors.joining("\n"))
+                                + "}\n";
                     case Signature.ClassOf type ->
-                            "class "
-                                    + type.name()
-                                    + " {\n\n    "
-                                    + type.name()
-                                    + JavaHeads.parameters(type.constructor())
-                                    + " {\n    }\n\n"
-                                    + type.methods().stream()
-                                            .map(JavaStarter::method)
-                                            .collect(Collectors.joining("\n"))
-                                    + "}\n";
+                        "class "
+                                + type.name()
+                                + " {\n\n    "
+                                + type.name()
+                                + JavaHeads.parameters(type.constructor())
+                                + " {\n    }\n\n"
+                                + type.methods().stream()
+                                        .map(JavaStarter::method)
+                                        .collect(Collectors.joining("\n"))
+                                + "}\n";
                 };
     }
 
@@ -39,21 +39,19 @@ final class JavaStarter {
 
     private static String method(Signature.Method method) {
         String body =
-                method.result() == Type.Nothing.VOID
-                        ? ""
-                        : "        return " + emptyValue(method.result()) + ";\n";
+                method.result() == Type.Nothing.VOID ? "" : "        return " + emptyValue(method.result()) + ";\n";
         return "    " + JavaHeads.of(method) + " {\n" + body + "    }\n";
     }
 
     private static String emptyValue(Type type) {
         return switch (type) {
             case Type.Scalar scalar ->
-                    switch (scalar) {
-                        case INT, LONG -> "0";
-                        case DOUBLE -> "0.0";
-                        case BOOLEAN -> "false";
-                        case STRING -> "\"\"";
-                    };
+                switch (scalar) {
+                    case INT, LONG -> "0";
+                    case DOUBLE -> "0.0";
+                    case BOOLEAN -> "false";
+                    case STRING -> "\"\"";
+                };
             case Type.ArrayOf array -> "new " + arrayCreation(array);
             case Type.ListOf list -> "List.of()";
             case Type.Linked linked -> "null";
@@ -75,8 +73,7 @@ final class JavaStarter {
 
     private static String declaration(Type.Linked type) {
         return switch (type) {
-            case LIST_NODE ->
-                    """
+            case LIST_NODE -> """
                     class ListNode {
                         int val;
                         ListNode next;
@@ -85,8 +82,7 @@ final class JavaStarter {
                         ListNode(int val, ListNode next) { this.val = val; this.next = next; }
                     }
                     """;
-            case TREE_NODE ->
-                    """
+            case TREE_NODE -> """
                     class TreeNode {
                         int val;
                         TreeNode left;
@@ -100,8 +96,7 @@ final class JavaStarter {
                         }
                     }
                     """;
-            case GRAPH_NODE ->
-                    """
+            case GRAPH_NODE -> """
                     class GraphNode {
                         int val;
                         java.util.List<GraphNode> neighbors = new java.util.ArrayList<>();
@@ -113,8 +108,7 @@ final class JavaStarter {
                         }
                     }
                     """;
-            case RANDOM_NODE ->
-                    """
+            case RANDOM_NODE -> """
                     class RandomNode {
                         int val;
                         RandomNode next;

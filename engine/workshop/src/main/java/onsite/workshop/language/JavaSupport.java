@@ -27,8 +27,7 @@ public final class JavaSupport implements LanguageSupport {
         this.jdk = jdk;
         this.compiler = compiler;
         this.warm = warm;
-        this.optimizing =
-                new WarmPool("Java", Math.min(1, warm), limits -> jdk.startRunWorker(limits, true));
+        this.optimizing = new WarmPool("Java", Math.min(1, warm), limits -> jdk.startRunWorker(limits, true));
         this.plain = new WarmPool("Java", warm, limits -> jdk.startRunWorker(limits, false));
     }
 
@@ -51,10 +50,7 @@ public final class JavaSupport implements LanguageSupport {
         for (Type.Linked node : Type.Linked.values()) {
             boolean isAsked = SignatureTypes.linked(signature).contains(node);
             boolean isMentioned = mentions(bare, node.toString());
-            String name =
-                    isAsked && !isMentioned && mentions(bare, node.knownAs())
-                            ? node.knownAs()
-                            : node.toString();
+            String name = isAsked && !isMentioned && mentions(bare, node.knownAs()) ? node.knownAs() : node.toString();
             if ((isAsked || isMentioned) && bare.stream().noneMatch(code -> declares(code, name))) {
                 files.put(name + ".java", JavaStarter.node(node, name, packageLine));
             }
@@ -62,7 +58,7 @@ public final class JavaSupport implements LanguageSupport {
         return switch (compiler.compile(CompileWorkers.Mode.SOLUTION, files)) {
             case CompileWorkers.Rejected(var messages) -> new Compilation.Rejected<>(messages);
             case CompileWorkers.Compiled(Map<String, byte[]> classes) ->
-                    new Compilation.Done<>(new JavaProgram(classes, signature, optimizing, plain));
+                new Compilation.Done<>(new JavaProgram(classes, signature, optimizing, plain));
         };
     }
 
@@ -84,9 +80,8 @@ public final class JavaSupport implements LanguageSupport {
     /// Whether a type of this name stands in a file outside of every other one: a nested one leaves
     /// the judge's own its place.
     private static boolean declares(String bare, String name) {
-        Matcher declared =
-                Pattern.compile("[{}]|\\b(?:class|record|interface|enum)\\s++" + name + "\\b")
-                        .matcher(bare);
+        Matcher declared = Pattern.compile("[{}]|\\b(?:class|record|interface|enum)\\s++" + name + "\\b")
+                .matcher(bare);
         int depth = 0;
         while (declared.find()) {
             switch (declared.group()) {

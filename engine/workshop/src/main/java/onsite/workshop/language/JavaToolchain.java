@@ -38,8 +38,7 @@ public final class JavaToolchain {
     private final Lazy<List<Mount>> mounts;
 
     /// @param cache where the workers' classes are kept, with their ahead-of-time caches
-    public JavaToolchain(Sandbox sandbox, SharedLibraries libraries, Path cache)
-            throws IOException {
+    public JavaToolchain(Sandbox sandbox, SharedLibraries libraries, Path cache) throws IOException {
         this.sandbox = sandbox;
         this.harness = HarnessJar.prepare(cache.toAbsolutePath());
         this.mounts = new Lazy<>(() -> find(libraries));
@@ -105,60 +104,46 @@ public final class JavaToolchain {
     ///
     /// @param optimizes whether it has the optimizing JIT compiler, C2
     SandboxedProcess startRunWorker(Limits limits, boolean optimizes) throws IOException {
-        return sandbox.start(
-                confinement(
-                        RUN_WORKER,
-                        List.of(
-                                "-Xmx" + limits.memoryBytes(),
-                                "-Xms" + limits.memoryBytes(),
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=" + (optimizes ? 4 : 1),
-                                "-XX:+IgnoreUnrecognizedVMOptions",
-                                "-XX:+UnlockDiagnosticVMOptions",
-                                "-XX:-AOTReplayTraining",
-                                "-XX:MaxDirectMemorySize=64m",
-                                "-XX:MaxMetaspaceSize=96m"),
-                        Files.exists(archive(RUN_WORKER)) ? List.of() : List.of("rehearse"),
-                        limits.memoryBytes() + OVERHEAD_BYTES,
-                        limits.processes() + THREADS_OF_A_JVM));
+        return sandbox.start(confinement(
+                RUN_WORKER,
+                List.of(
+                        "-Xmx" + limits.memoryBytes(),
+                        "-Xms" + limits.memoryBytes(),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=" + (optimizes ? 4 : 1),
+                        "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-AOTReplayTraining",
+                        "-XX:MaxDirectMemorySize=64m",
+                        "-XX:MaxMetaspaceSize=96m"),
+                Files.exists(archive(RUN_WORKER)) ? List.of() : List.of("rehearse"),
+                limits.memoryBytes() + OVERHEAD_BYTES,
+                limits.processes() + THREADS_OF_A_JVM));
     }
 
     SandboxedProcess startCompileWorker(boolean keepsSymbols) throws IOException {
-        return sandbox.start(
-                confinement(
-                        COMPILE_WORKER,
-                        List.of(
-                                "-Xmx" + COMPILER_HEAP_BYTES,
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1"),
-                        keepsSymbols ? List.of("keep") : List.of(),
-                        COMPILER_HEAP_BYTES + OVERHEAD_BYTES,
-                        THREADS_OF_A_JVM));
+        return sandbox.start(confinement(
+                COMPILE_WORKER,
+                List.of("-Xmx" + COMPILER_HEAP_BYTES, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+                keepsSymbols ? List.of("keep") : List.of(),
+                COMPILER_HEAP_BYTES + OVERHEAD_BYTES,
+                THREADS_OF_A_JVM));
     }
 
     /// A process for a package's `Tests.java`.
     public SandboxedProcess startAuthorWorker() throws IOException {
         return WarmPool.startReady(
-                () ->
-                        sandbox.start(
-                                confinement(
-                                        "AuthorWorker",
-                                        List.of(
-                                                "-Xmx" + AUTHOR_HEAP_BYTES,
-                                                "-XX:+UseSerialGC",
-                                                "-XX:TieredStopAtLevel=1"),
-                                        List.of(),
-                                        AUTHOR_HEAP_BYTES + OVERHEAD_BYTES,
-                                        THREADS_OF_A_JVM)),
+                () -> sandbox.start(confinement(
+                        "AuthorWorker",
+                        List.of("-Xmx" + AUTHOR_HEAP_BYTES, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+                        List.of(),
+                        AUTHOR_HEAP_BYTES + OVERHEAD_BYTES,
+                        THREADS_OF_A_JVM)),
                 "test author's");
     }
 
     private Confinement confinement(
-            String worker,
-            List<String> options,
-            List<String> arguments,
-            long memoryBytes,
-            int processes)
+            String worker, List<String> options, List<String> arguments, long memoryBytes, int processes)
             throws IOException {
         var command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
         command.addAll(options);
@@ -169,8 +154,7 @@ public final class JavaToolchain {
             command.add("-Xlog:disable");
             // Moving the cache to a random address slows every start, and protects nothing in a
             // process that runs anybody's code.
-            command.addAll(
-                    List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
+            command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         }
         command.addAll(mainClass(harness, worker));
         command.addAll(arguments);
@@ -220,9 +204,8 @@ public final class JavaToolchain {
     /// Makes what is missing of the ahead-of-time caches, side by side. Takes a few seconds the
     /// first time.
     public void train() {
-        try (var executor =
-                Executors.newThreadPerTaskExecutor(
-                        Thread.ofPlatform().daemon().name("training-", 1).factory())) {
+        try (var executor = Executors.newThreadPerTaskExecutor(
+                Thread.ofPlatform().daemon().name("training-", 1).factory())) {
             for (String worker : List.of(RUN_WORKER, COMPILE_WORKER, "AuthorWorker")) {
                 executor.execute(() -> train(worker));
             }
@@ -248,21 +231,17 @@ public final class JavaToolchain {
         Files.deleteIfExists(unfinished); // half of one, if its process was killed
         command.add("-XX:AOTCacheOutput=" + unfinished);
         command.add("-XX:+UseSerialGC");
-        command.add(
-                "-Xrs"); // Ctrl+C ends it: a JVM that writes a cache would crash over the signal
+        command.add("-Xrs"); // Ctrl+C ends it: a JVM that writes a cache would crash over the signal
         command.addAll(commonOptions());
         command.addAll(mainClass(harness, worker));
         command.add("train");
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         try {
             process.getOutputStream().close();
-            if (process.waitFor(120, TimeUnit.SECONDS)
-                    && process.exitValue() == 0
-                    && Files.exists(unfinished)) {
+            if (process.waitFor(120, TimeUnit.SECONDS) && process.exitValue() == 0 && Files.exists(unfinished)) {
                 unfinished.toFile().setReadable(true, false);
                 Files.move(unfinished, archive, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
             }

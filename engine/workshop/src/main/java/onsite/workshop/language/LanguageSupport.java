@@ -14,8 +14,7 @@ public interface LanguageSupport extends AutoCloseable {
     /// Compiles, or finds out that there is nothing to compile.
     ///
     /// @throws IOException if the judge's own machinery failed
-    Compilation<Program> compile(Submission submission, Signature signature)
-            throws IOException, InterruptedException;
+    Compilation<Program> compile(Submission submission, Signature signature) throws IOException, InterruptedException;
 
     /// Prepares what makes the first submission as fast as the others. May take long.
     void warmUp() throws IOException, InterruptedException;

@@ -13,19 +13,15 @@ final class PythonStarter {
     static String of(Signature signature) {
         return switch (signature) {
             case Signature.Function function ->
-                    "class Solution:\n"
-                            + function.methods().stream()
-                                    .map(PythonStarter::method)
-                                    .collect(Collectors.joining("\n"));
+                "class Solution:\n"
+                        + function.methods().stream().map(PythonStarter::method).collect(Collectors.joining("\n"));
             case Signature.ClassOf type ->
-                    "class "
-                            + type.name()
-                            + ":\n    def __init__(self"
-                            + parameters(type.constructor())
-                            + "):\n        pass\n\n"
-                            + type.methods().stream()
-                                    .map(PythonStarter::method)
-                                    .collect(Collectors.joining("\n"));
+                "class "
+                        + type.name()
+                        + ":\n    def __init__(self"
+                        + parameters(type.constructor())
+                        + "):\n        pass\n\n"
+                        + type.methods().stream().map(PythonStarter::method).collect(Collectors.joining("\n"));
         };
     }
 
@@ -41,20 +37,19 @@ final class PythonStarter {
 
     private static String parameters(List<Parameter> parameters) {
         return parameters.stream()
-                .map(parameter ->
-                        ", " + SnakeCase.of(parameter.name()) + ": " + name(parameter.type()))
+                .map(parameter -> ", " + SnakeCase.of(parameter.name()) + ": " + name(parameter.type()))
                 .collect(Collectors.joining());
     }
 
     private static String name(Type type) {
         return switch (type) {
             case Type.Scalar scalar ->
-                    switch (scalar) {
-                        case INT, LONG -> "int";
-                        case DOUBLE -> "float";
-                        case BOOLEAN -> "bool";
-                        case STRING -> "str";
-                    };
+                switch (scalar) {
+                    case INT, LONG -> "int";
+                    case DOUBLE -> "float";
+                    case BOOLEAN -> "bool";
+                    case STRING -> "str";
+                };
             case Type.ArrayOf(Type element) -> "list[" + name(element) + "]";
             case Type.ListOf(Type element) -> "list[" + name(element) + "]";
             case Type.Linked linked -> linked + " | None";

@@ -28,8 +28,7 @@ import onsite.workshop.sandbox.SharedLibraries;
 
 /// Python: an interpreter that was started beforehand reads the submission and runs it.
 public final class PythonSupport implements LanguageSupport {
-    private static final String ADVICE =
-            "install Python 3.10 or newer, such as: apt-get install python3";
+    private static final String ADVICE = "install Python 3.10 or newer, such as: apt-get install python3";
 
     /// Memory for the interpreter itself and for the stack of a deep recursion. In Python 3.10,
     /// each call takes half a kilobyte of stack; in newer versions, only calls of cached functions
@@ -49,13 +48,11 @@ public final class PythonSupport implements LanguageSupport {
     /// @param harness as bytecode, if it could be compiled
     private record Installation(Toolchain toolchain, List<Mount> mounts, Path harness) {
         static final Installation MISSING =
-                new Installation(
-                        Toolchain.missing(Language.PYTHON, ADVICE), List.of(), Path.of(""));
+                new Installation(Toolchain.missing(Language.PYTHON, ADVICE), List.of(), Path.of(""));
     }
 
     /// @param warm how many interpreters wait for submissions; 0 starts each one on demand
-    public PythonSupport(Sandbox sandbox, SharedLibraries libraries, Path cache, int warm)
-            throws IOException {
+    public PythonSupport(Sandbox sandbox, SharedLibraries libraries, Path cache, int warm) throws IOException {
         this.sandbox = sandbox;
         this.harness = installHarness(cache.toAbsolutePath());
         this.installation = new Lazy<>(() -> find(libraries));
@@ -68,25 +65,20 @@ public final class PythonSupport implements LanguageSupport {
                 throw new IOException("harness.py is missing from the judge's jar");
             }
             byte[] source = in.readAllBytes();
-            Path file =
-                    cache.resolve(
-                                    "python-"
-                                            + Integer.toHexString(
-                                                    java.util.Arrays.hashCode(source)))
-                            .resolve("harness.py");
+            Path file = cache.resolve("python-" + Integer.toHexString(java.util.Arrays.hashCode(source)))
+                    .resolve("harness.py");
             return CacheFile.write(file, source);
         }
     }
 
     /// The real interpreter: `python3` on the PATH may be a shim that costs 30 ms at every start.
     private Installation find(SharedLibraries libraries) throws IOException {
-        Optional<List<String>> answer =
-                Programs.find("python3")
-                        .flatMap(python ->
-                                Programs.outputOf(
-                                        List.of(python.toString(), "-I", "-S", "-c", QUESTION)))
-                        .map(output -> output.lines().toList());
-        if (answer.isEmpty() || answer.get().size() < 4 || !isRecent(answer.get().get(0))) {
+        Optional<List<String>> answer = Programs.find("python3")
+                .flatMap(python -> Programs.outputOf(List.of(python.toString(), "-I", "-S", "-c", QUESTION)))
+                .map(output -> output.lines().toList());
+        if (answer.isEmpty()
+                || answer.get().size() < 4
+                || !isRecent(answer.get().get(0))) {
             return Installation.MISSING;
         }
         Path interpreter = Path.of(answer.get().get(1));
@@ -95,21 +87,18 @@ public final class PythonSupport implements LanguageSupport {
         Path extensions = library.resolve("lib-dynload");
         if (Files.isDirectory(extensions)) {
             try (Stream<Path> files = Files.list(extensions)) {
-                files.filter(file -> file.toString().endsWith(".so"))
-                        .sorted()
-                        .forEach(binaries::add);
+                files.filter(file -> file.toString().endsWith(".so")).sorted().forEach(binaries::add);
             }
         }
         var mounts = new ArrayList<Mount>();
         mounts.add(Mount.same(interpreter));
         mounts.add(Mount.same(library));
         mounts.addAll(libraries.mounts(binaries));
-        Path compiled = compiledHarness(interpreter, answer.get().get(0), answer.get().get(3));
+        Path compiled =
+                compiledHarness(interpreter, answer.get().get(0), answer.get().get(3));
         mounts.add(Mount.same(compiled));
         return new Installation(
-                Toolchain.found(Language.PYTHON, answer.get().get(0), interpreter),
-                List.copyOf(mounts),
-                compiled);
+                Toolchain.found(Language.PYTHON, answer.get().get(0), interpreter), List.copyOf(mounts), compiled);
     }
 
     /// Compiling the harness would take a third of every interpreter's start.
@@ -129,16 +118,14 @@ public final class PythonSupport implements LanguageSupport {
     }
 
     private void compileHarness(Path interpreter, Path bytecode) {
-        var _ =
-                Programs.outputOf(
-                        List.of(
-                                interpreter.toString(),
-                                "-I",
-                                "-S",
-                                "-c",
-                                "import sys,py_compile;py_compile.compile(*sys.argv[1:],'harness.py')",
-                                harness.toString(),
-                                bytecode.toString()));
+        var _ = Programs.outputOf(List.of(
+                interpreter.toString(),
+                "-I",
+                "-S",
+                "-c",
+                "import sys,py_compile;py_compile.compile(*sys.argv[1:],'harness.py')",
+                harness.toString(),
+                bytecode.toString()));
     }
 
     private static boolean startsWith(Path file, String hex) {
@@ -156,26 +143,24 @@ public final class PythonSupport implements LanguageSupport {
 
     private SandboxedProcess startInterpreter(Limits limits) throws IOException {
         Path interpreter = toolchain().home().orElseThrow(() -> new IOException(ADVICE));
-        List<String> command =
-                List.of(
-                        interpreter.toString(),
-                        "-I",
-                        "-S",
-                        "-B",
-                        "-X",
-                        "utf8",
-                        installation.get().harness().toString(),
-                        Long.toString(limits.memoryBytes()));
-        return sandbox.start(
-                new Confinement(
-                        command,
-                        mounts(),
-                        Optional.empty(),
-                        Map.of("LC_ALL", "C.UTF-8"),
-                        limits.memoryBytes() + OVERHEAD_BYTES,
-                        limits.processes(),
-                        1 << 20,
-                        1 << 20));
+        List<String> command = List.of(
+                interpreter.toString(),
+                "-I",
+                "-S",
+                "-B",
+                "-X",
+                "utf8",
+                installation.get().harness().toString(),
+                Long.toString(limits.memoryBytes()));
+        return sandbox.start(new Confinement(
+                command,
+                mounts(),
+                Optional.empty(),
+                Map.of("LC_ALL", "C.UTF-8"),
+                limits.memoryBytes() + OVERHEAD_BYTES,
+                limits.processes(),
+                1 << 20,
+                1 << 20));
     }
 
     /// What the interpreter needs to see of the host's files.

@@ -13,21 +13,17 @@ public final class SignatureLines {
     public static String of(Signature signature) {
         return switch (signature) {
             case Signature.Function(Signature.Method method, Signature.Answer answer) ->
-                    "function\n" + answer + "\n" + line(method);
+                "function\n" + answer + "\n" + line(method);
             case Signature.ClassOf type ->
-                    "class\n"
-                            + prefix(type.knownAs())
-                            + type.name()
-                            + "\n"
-                            + type.constructor().stream()
-                                    .map(Parameter::toString)
-                                    .collect(Collectors.joining(", "))
-                            + "\n"
-                            + type.methods().size()
-                            + "\n"
-                            + type.methods().stream()
-                                    .map(SignatureLines::line)
-                                    .collect(Collectors.joining());
+                "class\n"
+                        + prefix(type.knownAs())
+                        + type.name()
+                        + "\n"
+                        + type.constructor().stream().map(Parameter::toString).collect(Collectors.joining(", "))
+                        + "\n"
+                        + type.methods().size()
+                        + "\n"
+                        + type.methods().stream().map(SignatureLines::line).collect(Collectors.joining());
         };
     }
 

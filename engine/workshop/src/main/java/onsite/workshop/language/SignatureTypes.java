@@ -13,18 +13,16 @@ public final class SignatureTypes {
 
     static Stream<Type> all(Signature signature) {
         return switch (signature) {
-            case Signature.Function function ->
-                    function.methods().stream().flatMap(SignatureTypes::of);
+            case Signature.Function function -> function.methods().stream().flatMap(SignatureTypes::of);
             case Signature.ClassOf type ->
-                    Stream.concat(
-                            type.constructor().stream().map(Parameter::type),
-                            type.methods().stream().flatMap(SignatureTypes::of));
+                Stream.concat(
+                        type.constructor().stream().map(Parameter::type),
+                        type.methods().stream().flatMap(SignatureTypes::of));
         };
     }
 
     private static Stream<Type> of(Signature.Method method) {
-        return Stream.concat(
-                method.parameters().stream().map(Parameter::type), Stream.of(method.result()));
+        return Stream.concat(method.parameters().stream().map(Parameter::type), Stream.of(method.result()));
     }
 
     public static Set<Type.Linked> linked(Signature signature) {

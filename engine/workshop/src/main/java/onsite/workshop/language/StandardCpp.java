@@ -69,31 +69,25 @@ final class StandardCpp implements StandardLanguage {
     }
 
     @Override
-    public Compilation<StandardProgram> build(
-            SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
+    public Compilation<StandardProgram> build(SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
             throws IOException, InterruptedException {
         Path tool = compiler.orElseThrow(() -> new IOException(dialect.advice)).toRealPath();
-        String sources =
-                files.keySet().stream()
-                        .filter(name -> SOURCE.matcher(name).matches())
-                        .map(name -> "src/" + name)
-                        .collect(Collectors.joining(" "));
-        String script =
-                "{ %s 1>&2 || %s >/dev/null 2>&1; }"
-                        .formatted(
-                                command(tool, dialect.newest, sources),
-                                command(tool, dialect.older, sources));
+        String sources = files.keySet().stream()
+                .filter(name -> SOURCE.matcher(name).matches())
+                .map(name -> "src/" + name)
+                .collect(Collectors.joining(" "));
+        String script = "{ %s 1>&2 || %s >/dev/null 2>&1; }"
+                .formatted(command(tool, dialect.newest, sources), command(tool, dialect.older, sources));
         var mounts = new ArrayList<Mount>();
         mounts.add(Mount.same(SYSTEM));
         mounts.addAll(libraries.mounts(List.of(tool)));
-        var call =
-                new ConfinedCompiler.Call(
-                        files,
-                        script,
-                        mounts,
-                        Map.of("PATH", "/usr/bin:/bin", "TMPDIR", "/tmp", "LC_ALL", "C.UTF-8"),
-                        COMPILER_MEMORY_BYTES,
-                        SECONDS_MAX);
+        var call = new ConfinedCompiler.Call(
+                files,
+                script,
+                mounts,
+                Map.of("PATH", "/usr/bin:/bin", "TMPDIR", "/tmp", "LC_ALL", "C.UTF-8"),
+                COMPILER_MEMORY_BYTES,
+                SECONDS_MAX);
         return confined.standard(call, Map.of(), OVERHEAD_BYTES, 0);
     }
 

@@ -26,22 +26,17 @@ final class StandardGo implements StandardLanguage {
     }
 
     @Override
-    public Compilation<StandardProgram> build(
-            SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
+    public Compilation<StandardProgram> build(SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
             throws IOException, InterruptedException {
-        GoToolchain go =
-                support.go().orElseThrow(() -> new IOException(support.toolchain().advice()));
+        GoToolchain go = support.go()
+                .orElseThrow(() -> new IOException(support.toolchain().advice()));
         go.prepare();
         for (String name : files.keySet()) {
             if (name.startsWith("_cgo_") && name.endsWith(".go")) {
-                return Compilation.Rejected.because(
-                        name, "names that begin with _cgo_ are taken: rename the file");
+                return Compilation.Rejected.because(name, "names that begin with _cgo_ are taken: rename the file");
             }
         }
         return compiler.standard(
-                go.call(files),
-                Map.of("GOMEMLIMIT", memoryBytes + "B", "GOTRACEBACK", "single"),
-                OVERHEAD_BYTES,
-                16);
+                go.call(files), Map.of("GOMEMLIMIT", memoryBytes + "B", "GOTRACEBACK", "single"), OVERHEAD_BYTES, 16);
     }
 }

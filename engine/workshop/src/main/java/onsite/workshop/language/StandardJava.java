@@ -49,15 +49,14 @@ final class StandardJava implements StandardLanguage {
     }
 
     @Override
-    public Compilation<StandardProgram> build(
-            SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
+    public Compilation<StandardProgram> build(SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
             throws IOException, InterruptedException {
         var sources = new TreeMap<>(files);
         sources.keySet().removeIf(name -> !name.endsWith(".java"));
         return switch (compiler.compile(CompileWorkers.Mode.PLAIN, sources)) {
             case CompileWorkers.Rejected(var messages) -> new Compilation.Rejected<>(messages);
             case CompileWorkers.Compiled(Map<String, byte[]> classes) ->
-                    linked(files, sources, classes, entry, memoryBytes);
+                linked(files, sources, classes, entry, memoryBytes);
         };
     }
 
@@ -69,14 +68,12 @@ final class StandardJava implements StandardLanguage {
             long memoryBytes)
             throws IOException {
         List<String> starting = withMain(classes);
-        Optional<String> main =
-                entry.filter(classes::containsKey).or(() -> mainClass(sources, starting));
+        Optional<String> main = entry.filter(classes::containsKey).or(() -> mainClass(sources, starting));
         if (main.isEmpty()) {
             return Compilation.Rejected.because(
                     sources.firstKey(),
                     starting.isEmpty()
-                            ? "no class has a main method: write public static void main(String[]"
-                                    + " args)"
+                            ? "no class has a main method: write public static void main(String[]" + " args)"
                             : "several classes have a main method ("
                                     + String.join(", ", starting)
                                     + "): call the one to start Main");
@@ -90,42 +87,34 @@ final class StandardJava implements StandardLanguage {
         var mounts = new ArrayList<>(jdk.mounts());
         mounts.add(new Mount(jar, INSIDE));
         mounts.add(new Mount(beside, HOME));
-        var command =
-                List.of(
-                        jdk.home().resolve("bin/java").toString(),
-                        "-Xmx" + memoryBytes,
-                        "-Xss" + STACK_BYTES,
-                        "-XX:+UseSerialGC",
-                        "-XX:-UsePerfData",
-                        "-XX:+DisableAttachMechanism",
-                        "-Xshare:auto",
-                        "-Dfile.encoding=UTF-8",
-                        "-Dstdout.encoding=UTF-8",
-                        "-Dstderr.encoding=UTF-8",
-                        "-cp",
-                        INSIDE + File.pathSeparator + HOME,
-                        main.get());
-        return new Compilation.Done<>(
-                new StandardProgram(
-                        command,
-                        mounts,
-                        HOME,
-                        Map.of("LC_ALL", "C.UTF-8"),
-                        OVERHEAD_BYTES,
-                        THREADS,
-                        folder));
+        var command = List.of(
+                jdk.home().resolve("bin/java").toString(),
+                "-Xmx" + memoryBytes,
+                "-Xss" + STACK_BYTES,
+                "-XX:+UseSerialGC",
+                "-XX:-UsePerfData",
+                "-XX:+DisableAttachMechanism",
+                "-Xshare:auto",
+                "-Dfile.encoding=UTF-8",
+                "-Dstdout.encoding=UTF-8",
+                "-Dstderr.encoding=UTF-8",
+                "-cp",
+                INSIDE + File.pathSeparator + HOME,
+                main.get());
+        return new Compilation.Done<>(new StandardProgram(
+                command, mounts, HOME, Map.of("LC_ALL", "C.UTF-8"), OVERHEAD_BYTES, THREADS, folder));
     }
 
-    private static Optional<String> mainClass(
-            SortedMap<String, String> sources, List<String> starting) {
+    private static Optional<String> mainClass(SortedMap<String, String> sources, List<String> starting) {
         if (starting.size() == 1) {
             return Optional.of(starting.getFirst());
         }
         if (starting.contains("Main")) {
             return Optional.of("Main");
         }
-        List<String> named =
-                starting.stream().filter(name -> sources.containsKey(name + ".java")).toList();
+        List<String> named = starting.stream()
+                .filter(name -> sources.containsKey(name + ".java"))
+                .toList();
         return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
     }
 
@@ -142,9 +131,8 @@ final class StandardJava implements StandardLanguage {
     private static boolean hasMain(byte[] bytes) {
         try {
             return ClassFile.of().parse(bytes).methods().stream()
-                    .anyMatch(method ->
-                            method.methodName().equalsString("main")
-                                    && isEntry(method.methodType().stringValue(), method.flags()));
+                    .anyMatch(method -> method.methodName().equalsString("main")
+                            && isEntry(method.methodType().stringValue(), method.flags()));
         } catch (IllegalArgumentException e) {
             return false; // not the work of a healthy compiler: nothing in it is started
         }

@@ -14,7 +14,6 @@ public interface StandardLanguage {
     /// @param entry the class or file to start; empty for the usual one
     /// @param memoryBytes that a run may use
     /// @throws IOException if the judge's own machinery failed
-    Compilation<StandardProgram> build(
-            SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
+    Compilation<StandardProgram> build(SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
             throws IOException, InterruptedException;
 }

@@ -34,15 +34,12 @@ final class StandardPython implements StandardLanguage {
     }
 
     @Override
-    public Compilation<StandardProgram> build(
-            SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
+    public Compilation<StandardProgram> build(SortedMap<String, String> files, Optional<String> entry, long memoryBytes)
             throws IOException {
-        List<String> scripts =
-                files.keySet().stream()
-                        .filter(name -> name.endsWith(".py") || name.endsWith(".py3"))
-                        .toList();
-        Optional<String> main =
-                entry.filter(name -> files.containsKey(name)).or(() -> mainOf(scripts));
+        List<String> scripts = files.keySet().stream()
+                .filter(name -> name.endsWith(".py") || name.endsWith(".py3"))
+                .toList();
+        Optional<String> main = entry.filter(name -> files.containsKey(name)).or(() -> mainOf(scripts));
         if (main.isEmpty()) {
             return Compilation.Rejected.because(
                     files.firstKey(),
@@ -51,32 +48,23 @@ final class StandardPython implements StandardLanguage {
                             + "): call the one to start main.py");
         }
         if (PYTHON_2.matcher(files.getOrDefault(main.get(), "")).lookingAt()) {
-            return Compilation.Rejected.because(
-                    main.get(), "this is Python 2, which is not run here: write Python 3");
+            return Compilation.Rejected.because(main.get(), "this is Python 2, which is not run here: write Python 3");
         }
         Path folder = Files.createTempDirectory(builds, "python");
         ConfinedCompiler.fill(folder, files);
         var mounts = new ArrayList<>(python.mounts());
         mounts.add(new Mount(folder, INSIDE));
         // not -I: a program of several files imports the others; not -S: exit() comes from site
-        var command =
-                List.of(
-                        python.toolchain().home().orElseThrow().toString(),
-                        "-E",
-                        "-s",
-                        "-B",
-                        "-X",
-                        "utf8",
-                        INSIDE.resolve(main.get()).toString());
+        var command = List.of(
+                python.toolchain().home().orElseThrow().toString(),
+                "-E",
+                "-s",
+                "-B",
+                "-X",
+                "utf8",
+                INSIDE.resolve(main.get()).toString());
         return new Compilation.Done<>(
-                new StandardProgram(
-                        command,
-                        mounts,
-                        INSIDE,
-                        Map.of("LC_ALL", "C.UTF-8"),
-                        OVERHEAD_BYTES,
-                        0,
-                        folder));
+                new StandardProgram(command, mounts, INSIDE, Map.of("LC_ALL", "C.UTF-8"), OVERHEAD_BYTES, 0, folder));
     }
 
     private static Optional<String> mainOf(List<String> scripts) {

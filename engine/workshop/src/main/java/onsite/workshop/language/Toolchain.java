@@ -12,11 +12,7 @@ import onsite.exercise.Language;
 /// @param remarks sentences about the one that was found: what else could have been taken, what it
 ///   can't do
 public record Toolchain(
-        Language language,
-        Optional<String> version,
-        Optional<Path> home,
-        String advice,
-        List<String> remarks) {
+        Language language, Optional<String> version, Optional<Path> home, String advice, List<String> remarks) {
     public Toolchain {
         remarks = List.copyOf(remarks);
     }

@@ -36,8 +36,7 @@ final class WarmPool implements AutoCloseable {
     private final LimitedStarter starter;
     private final Executor executor =
             task -> Thread.ofPlatform().daemon().name("warm-pool").start(task);
-    private final LinkedBlockingQueue<CompletableFuture<SandboxedProcess>> waiting =
-            new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<CompletableFuture<SandboxedProcess>> waiting = new LinkedBlockingQueue<>();
     private volatile boolean closed;
 
     /// @param size how many processes with the usual limits wait; 0 starts each one on demand
@@ -97,14 +96,10 @@ final class WarmPool implements AutoCloseable {
         }
         if (!first.equals("ready")) {
             process.kill();
-            String said =
-                    new String(process.errors().readNBytes(4_000), StandardCharsets.UTF_8).strip();
+            String said = new String(process.errors().readNBytes(4_000), StandardCharsets.UTF_8).strip();
             process.close();
             throw new IOException(
-                    "a "
-                            + name
-                            + " process did not start: "
-                            + (said.isEmpty() ? "'" + first + "'" : said));
+                    "a " + name + " process did not start: " + (said.isEmpty() ? "'" + first + "'" : said));
         }
         return process;
     }
@@ -119,9 +114,8 @@ final class WarmPool implements AutoCloseable {
 
     /// A process that is ready.
     SandboxedProcess take(Limits limits) throws IOException, InterruptedException {
-        boolean usual =
-                limits.memoryBytes() == Limits.DEFAULT.memoryBytes()
-                        && limits.processes() == Limits.DEFAULT.processes();
+        boolean usual = limits.memoryBytes() == Limits.DEFAULT.memoryBytes()
+                && limits.processes() == Limits.DEFAULT.processes();
         return usual ? take() : startReady(() -> starter.start(limits), name);
     }
 

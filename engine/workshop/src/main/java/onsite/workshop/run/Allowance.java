@@ -8,5 +8,4 @@ import java.time.Duration;
 /// @param memoryBytes beside what the language's runtime takes
 /// @param outputBytes on standard output, and again on standard error
 /// @param processes beside the threads of the language's runtime
-public record Allowance(
-        Duration cpu, Duration wall, long memoryBytes, long outputBytes, int processes) {}
+public record Allowance(Duration cpu, Duration wall, long memoryBytes, long outputBytes, int processes) {}

@@ -52,8 +52,7 @@ final class AnswerLines {
         }
     }
 
-    private String text(
-            @org.jspecify.annotations.Nullable ByteArrayOutputStream begun, int lineEnd) {
+    private String text(@org.jspecify.annotations.Nullable ByteArrayOutputStream begun, int lineEnd) {
         if (begun == null || begun.size() == 0) {
             return new String(buffer, at, lineEnd - at, StandardCharsets.UTF_8);
         }

@@ -31,12 +31,7 @@ final class Answers {
         String decode(String payload) throws WrongShapeException;
     }
 
-    Answers(
-            String nonce,
-            Watch watch,
-            InputStream output,
-            long bytesMax,
-            Runner.Listener listener) {
+    Answers(String nonce, Watch watch, InputStream output, long bytesMax, Runner.Listener listener) {
         this.prefix = nonce + " ";
         this.watch = watch;
         this.listener = listener;
@@ -83,16 +78,14 @@ final class Answers {
     ///
     /// @return false if the process ended before
     boolean readExpected() {
-        return outcomes.size() >= expected.size()
-                || (read(true) && outcomes.size() >= expected.size());
+        return outcomes.size() >= expected.size() || (read(true) && outcomes.size() >= expected.size());
     }
 
     private boolean read(boolean onlyExpected) {
         try {
             for (var line = lines.next(); line.isPresent(); line = lines.next()) {
                 if (line.get().startsWith(prefix)
-                        && (take(line.get())
-                                || (onlyExpected && outcomes.size() >= expected.size()))) {
+                        && (take(line.get()) || (onlyExpected && outcomes.size() >= expected.size()))) {
                     return true;
                 }
             }
@@ -114,8 +107,7 @@ final class Answers {
         long cpuMicros = micros(parts[1]);
         switch (parts[0]) {
             case "ok" -> {
-                return outcomes.size() < expected.size()
-                        && isEnoughWith(answered(payload, cpuMicros));
+                return outcomes.size() < expected.size() && isEnoughWith(answered(payload, cpuMicros));
             }
             case "wrong" -> {
                 return isEnoughWith(new RunLog.Misshapen(payload, cpuMicros));
@@ -130,10 +122,8 @@ final class Answers {
                 return false;
             }
             case "entry" -> unloadable = Optional.of(misfit(payload));
-            case "compile" ->
-                    unloadable = Optional.of(unloadable(RunLog.Unloadable.Kind.SYNTAX, payload));
-            case "load" ->
-                    unloadable = Optional.of(unloadable(RunLog.Unloadable.Kind.THREW, payload));
+            case "compile" -> unloadable = Optional.of(unloadable(RunLog.Unloadable.Kind.SYNTAX, payload));
+            case "load" -> unloadable = Optional.of(unloadable(RunLog.Unloadable.Kind.THREW, payload));
             case "end" -> {
                 return true;
             }

@@ -30,9 +30,7 @@ public final class Captured {
 
     /// The beginning, for showing, with an ellipsis where something is left out.
     public String beginning(int bytesMax) {
-        return bytes.length <= bytesMax
-                ? text()
-                : new String(bytes, 0, bytesMax, StandardCharsets.UTF_8) + "…";
+        return bytes.length <= bytesMax ? text() : new String(bytes, 0, bytesMax, StandardCharsets.UTF_8) + "…";
     }
 
     void writeTo(java.io.OutputStream out) throws java.io.IOException {

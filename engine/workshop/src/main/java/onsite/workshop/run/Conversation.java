@@ -39,28 +39,16 @@ public final class Conversation implements AutoCloseable {
     private boolean ended;
 
     Conversation(
-            Program program,
-            InputEncoder encoder,
-            Limits limits,
-            Duration cpuPerTest,
-            String nonce,
-            long memoryBytes)
+            Program program, InputEncoder encoder, Limits limits, Duration cpuPerTest, String nonce, long memoryBytes)
             throws IOException, InterruptedException {
         this.signature = program.signature();
         this.encoder = encoder;
         process = program.start(limits);
         watch = new Watch(process, cpuPerTest, limits.wall(), memoryBytes);
-        printed =
-                new PrintedText(nonce, 0, PRINTED_BYTES_MAX, () -> watch.end(RunLog.Ending.OUTPUT));
+        printed = new PrintedText(nonce, 0, PRINTED_BYTES_MAX, () -> watch.end(RunLog.Ending.OUTPUT));
         watching = Thread.ofPlatform().daemon().name("watch").start(watch::keep);
-        printing =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("prints")
-                        .start(() -> printed.read(process.errors()));
-        answers =
-                new Answers(
-                        nonce, watch, process.output(), ANSWER_BYTES_MAX, (test, outcome) -> true);
+        printing = Thread.ofPlatform().daemon().name("prints").start(() -> printed.read(process.errors()));
+        answers = new Answers(nonce, watch, process.output(), ANSWER_BYTES_MAX, (test, outcome) -> true);
         questions = new BufferedOutputStream(process.input(), 1 << 16);
         write(List.of(), program.header(nonce));
     }
@@ -70,7 +58,8 @@ public final class Conversation implements AutoCloseable {
         if (ended || inputs.isEmpty()) {
             return List.of();
         }
-        List<Frame> frames = inputs.stream().map(input -> frame(Frame.TEST, input)).toList();
+        List<Frame> frames =
+                inputs.stream().map(input -> frame(Frame.TEST, input)).toList();
         answers.expect(signature, inputs);
         return exchange(frames);
     }

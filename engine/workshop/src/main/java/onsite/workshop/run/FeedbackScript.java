@@ -15,15 +15,9 @@ import java.util.TreeMap;
 /// When the validator has ended, the shell writes the reports to standard error, each after a
 /// marker.
 final class FeedbackScript {
-    private static final String STACK =
-            "ulimit -s 524288 2>/dev/null || ulimit -s unlimited 2>/dev/null; ";
+    private static final String STACK = "ulimit -s 524288 2>/dev/null || ulimit -s unlimited 2>/dev/null; ";
     private static final List<String> REPORTS =
-            List.of(
-                    "judgemessage.txt",
-                    "teammessage.txt",
-                    "score.txt",
-                    "score_multiplier.txt",
-                    "nextpass.in");
+            List.of("judgemessage.txt", "teammessage.txt", "score.txt", "score_multiplier.txt", "nextpass.in");
     private static final int REPORT_BYTES_MAX = 64 << 10;
 
     private FeedbackScript() {}
@@ -38,20 +32,17 @@ final class FeedbackScript {
 
     /// @param head the `head` program, which is mounted
     /// @param folder ends in a slash
-    static List<String> reporting(
-            List<String> command, String home, String head, String folder, String mark) {
-        String script =
-                STACK
-                        + "cd \"$1\"; h=$2; f=$3; m=$4; shift 4; mkdir -p \"$f\"; "
-                        // Only the validator holds its streams open, so closing one ends it.
-                        + "exec 3<&0; \"$@\" <&3 >&8 3<&- 8>&- & exec 3<&- 8>&- </dev/null; "
-                        + "wait $!; s=$?; for n in "
-                        + String.join(" ", REPORTS)
-                        + "; do if [ -f \"$f$n\" ] && [ ! -h \"$f$n\" ]; then printf '\\n%s %s\\n' \"$m\" \"$n\" >&2; \"$h\" -c "
-                        + REPORT_BYTES_MAX
-                        + " \"$f$n\" >&2; fi; done; exit $s";
-        var words =
-                new ArrayList<>(List.of("/bin/sh", "-c", script, "sh", home, head, folder, mark));
+    static List<String> reporting(List<String> command, String home, String head, String folder, String mark) {
+        String script = STACK
+                + "cd \"$1\"; h=$2; f=$3; m=$4; shift 4; mkdir -p \"$f\"; "
+                // Only the validator holds its streams open, so closing one ends it.
+                + "exec 3<&0; \"$@\" <&3 >&8 3<&- 8>&- & exec 3<&- 8>&- </dev/null; "
+                + "wait $!; s=$?; for n in "
+                + String.join(" ", REPORTS)
+                + "; do if [ -f \"$f$n\" ] && [ ! -h \"$f$n\" ]; then printf '\\n%s %s\\n' \"$m\" \"$n\" >&2; \"$h\" -c "
+                + REPORT_BYTES_MAX
+                + " \"$f$n\" >&2; fi; done; exit $s";
+        var words = new ArrayList<>(List.of("/bin/sh", "-c", script, "sh", home, head, folder, mark));
         words.addAll(command);
         return words;
     }
@@ -64,8 +55,7 @@ final class FeedbackScript {
             int lineEnd = parts[i].indexOf('\n');
             String name = lineEnd < 0 ? "" : parts[i].substring(0, lineEnd);
             if (REPORTS.contains(name)) {
-                byte[] bytes =
-                        parts[i].substring(lineEnd + 1).getBytes(StandardCharsets.ISO_8859_1);
+                byte[] bytes = parts[i].substring(lineEnd + 1).getBytes(StandardCharsets.ISO_8859_1);
                 reports.put(name, new String(bytes, StandardCharsets.UTF_8));
             }
         }
@@ -75,8 +65,6 @@ final class FeedbackScript {
     static Captured withoutReports(Captured errors, String mark) {
         String text = errors.latin1(0, errors.size());
         int first = text.indexOf("\n" + mark + " ");
-        return first < 0
-                ? errors
-                : new Captured(text.substring(0, first).getBytes(StandardCharsets.ISO_8859_1));
+        return first < 0 ? errors : new Captured(text.substring(0, first).getBytes(StandardCharsets.ISO_8859_1));
     }
 }

@@ -6,8 +6,7 @@ import java.util.regex.Pattern;
 
 /// Reads what the Go runtime prints when it ends a program without unwinding.
 public final class GoCrash {
-    private static final Pattern FRAME =
-            Pattern.compile("(?m)^\\s+(?:\\S*/)?((?!onsite_)[\\w.-]+\\.go):(\\d+)");
+    private static final Pattern FRAME = Pattern.compile("(?m)^\\s+(?:\\S*/)?((?!onsite_)[\\w.-]+\\.go):(\\d+)");
 
     private GoCrash() {}
 

@@ -65,12 +65,7 @@ public final class Runner {
     ///
     /// @param listener told of each test, and asked whether the run goes on
     /// @throws IOException if no process could be started
-    public RunLog run(
-            Program program,
-            Limits limits,
-            Duration cpuPerTest,
-            List<String> inputs,
-            Listener listener)
+    public RunLog run(Program program, Limits limits, Duration cpuPerTest, List<String> inputs, Listener listener)
             throws IOException, InterruptedException {
         RunLog log = once(program, limits, cpuPerTest, inputs, listener);
         for (int run = 1; run < RUNS_MAX && log.endedFromOutside(); run++) {
@@ -79,12 +74,7 @@ public final class Runner {
         return log;
     }
 
-    private RunLog once(
-            Program program,
-            Limits limits,
-            Duration cpuPerTest,
-            List<String> inputs,
-            Listener listener)
+    private RunLog once(Program program, Limits limits, Duration cpuPerTest, List<String> inputs, Listener listener)
             throws IOException, InterruptedException {
         String nonce = nonce();
         List<Frame> frames = frames(program.signature(), inputs);
@@ -92,31 +82,16 @@ public final class Runner {
         long began = System.nanoTime();
         try (process) {
             process.beginMemoryMeasurement();
-            var watch =
-                    new Watch(
-                            process,
-                            cpuPerTest,
-                            limits.wall(),
-                            kernelBoundsMemory ? 0 : limits.memoryBytes());
+            var watch = new Watch(process, cpuPerTest, limits.wall(), kernelBoundsMemory ? 0 : limits.memoryBytes());
             var printed =
-                    new PrintedText(
-                            nonce,
-                            inputs.size(),
-                            limits.outputBytes(),
-                            () -> watch.end(RunLog.Ending.OUTPUT));
+                    new PrintedText(nonce, inputs.size(), limits.outputBytes(), () -> watch.end(RunLog.Ending.OUTPUT));
             Thread watching = Thread.ofPlatform().daemon().name("watch").start(watch::keep);
-            Thread printing =
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("prints")
-                            .start(() -> printed.read(process.errors()));
-            Thread feeding =
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("tests")
-                            .start(() -> feed(process.input(), program.header(nonce), frames));
-            var answers =
-                    new Answers(nonce, watch, process.output(), answerBytesMax(inputs), listener);
+            Thread printing = Thread.ofPlatform().daemon().name("prints").start(() -> printed.read(process.errors()));
+            Thread feeding = Thread.ofPlatform()
+                    .daemon()
+                    .name("tests")
+                    .start(() -> feed(process.input(), program.header(nonce), frames));
+            var answers = new Answers(nonce, watch, process.output(), answerBytesMax(inputs), listener);
             answers.expect(program.signature(), inputs);
             answers.hurryAfterError();
             boolean complete = answers.readToEnd();
@@ -160,12 +135,7 @@ public final class Runner {
     public Conversation converse(Program program, Limits limits, Duration cpuPerTest)
             throws IOException, InterruptedException {
         return new Conversation(
-                program,
-                encoder,
-                limits,
-                cpuPerTest,
-                nonce(),
-                kernelBoundsMemory ? 0 : limits.memoryBytes());
+                program, encoder, limits, cpuPerTest, nonce(), kernelBoundsMemory ? 0 : limits.memoryBytes());
     }
 
     private static String nonce() {
@@ -176,15 +146,14 @@ public final class Runner {
 
     /// The answer channel is closed: a process that goes on all the same has nothing more to say.
     private static void endIfDeaf(SandboxedProcess process) {
-        var _ =
-                process.onExit()
-                        .orTimeout(DEAF_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                        .handle((ended, late) -> {
-                            if (late != null) {
-                                process.kill();
-                            }
-                            return ended;
-                        });
+        var _ = process.onExit()
+                .orTimeout(DEAF_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .handle((ended, late) -> {
+                    if (late != null) {
+                        process.kill();
+                    }
+                    return ended;
+                });
     }
 
     private static void feed(OutputStream stream, String header, List<Frame> frames) {

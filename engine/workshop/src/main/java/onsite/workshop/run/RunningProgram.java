@@ -38,18 +38,9 @@ public final class RunningProgram implements AutoCloseable {
         this.process = process;
         Allowance allowance = launch.allowance();
         process.beginMemoryMeasurement();
-        this.watch =
-                new Watch(
-                        process,
-                        allowance.cpu(),
-                        allowance.wall(),
-                        watchesMemory ? allowance.memoryBytes() : 0);
+        this.watch = new Watch(process, allowance.cpu(), allowance.wall(), watchesMemory ? allowance.memoryBytes() : 0);
         this.watching = Thread.ofPlatform().daemon().name("watch").start(watch::keep);
-        readers.add(
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("errors")
-                        .start(() -> keep(process.errors(), errors)));
+        readers.add(Thread.ofPlatform().daemon().name("errors").start(() -> keep(process.errors(), errors)));
     }
 
     public OutputStream input() {
@@ -62,11 +53,7 @@ public final class RunningProgram implements AutoCloseable {
 
     /// Keeps the output for [#await].
     void capture() {
-        readers.add(
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("output")
-                        .start(() -> keep(process.output(), output)));
+        readers.add(Thread.ofPlatform().daemon().name("output").start(() -> keep(process.output(), output)));
     }
 
     /// Reads to the end, keeps what is allowed, and ends a process that writes more.
@@ -106,17 +93,14 @@ public final class RunningProgram implements AutoCloseable {
     /// @param bytesMax this program is ended if it writes more
     /// @return does the work, and ends after this program
     public Thread passTo(RunningProgram other, long bytesMax, Listener listener) {
-        return Thread.ofPlatform()
-                .daemon()
-                .name("pump")
-                .start(() -> {
-                    handOver(other, bytesMax, listener);
-                    if (keepsRunning()) {
-                        closeQuietly(other.input());
-                    }
-                    tell(listener);
-                    closeQuietly(other.input());
-                });
+        return Thread.ofPlatform().daemon().name("pump").start(() -> {
+            handOver(other, bytesMax, listener);
+            if (keepsRunning()) {
+                closeQuietly(other.input());
+            }
+            tell(listener);
+            closeQuietly(other.input());
+        });
     }
 
     /// Whether it's still running a moment after it closed its output.

@@ -37,8 +37,7 @@ public final class StandardRunner {
     }
 
     private static Path required(String program) throws IOException {
-        return Programs.find(program)
-                .orElseThrow(() -> new IOException("the program " + program + " is missing"));
+        return Programs.find(program).orElseThrow(() -> new IOException("the program " + program + " is missing"));
     }
 
     /// Runs a program to its end.
@@ -74,23 +73,18 @@ public final class StandardRunner {
     ///   it
     /// @throws IOException if this machine can't have a private network
     public Job networked(Optional<Path> shared) throws IOException {
-        shared.map(Path::toFile)
-                .ifPresent(folder -> {
-                    folder.setReadable(true, false);
-                    folder.setWritable(true, false);
-                    folder.setExecutable(true, false);
-                });
+        shared.map(Path::toFile).ifPresent(folder -> {
+            folder.setReadable(true, false);
+            folder.setWritable(true, false);
+            folder.setExecutable(true, false);
+        });
         return new Job(this, Optional.of(sandbox.network()), shared);
     }
 
-    RunningProgram start(Launch launch, Optional<PrivateNetwork> network, Optional<Path> shared)
-            throws IOException {
+    RunningProgram start(Launch launch, Optional<PrivateNetwork> network, Optional<Path> shared) throws IOException {
         String mark = UUID.randomUUID().toString();
         return new RunningProgram(
-                launch,
-                mark,
-                sandbox.start(confinement(launch, mark, shared), network),
-                !kernelBoundsMemory);
+                launch, mark, sandbox.start(confinement(launch, mark, shared), network), !kernelBoundsMemory);
     }
 
     private Confinement confinement(Launch launch, String mark, Optional<Path> shared) {
@@ -101,11 +95,10 @@ public final class StandardRunner {
         command.addAll(launch.arguments());
         Allowance allowance = launch.allowance();
         String home = launch.program().home().toString();
-        List<String> words =
-                launch.feedback().isPresent()
-                        ? FeedbackScript.reporting(
-                                command, home, head.toString(), launch.feedback().get(), mark)
-                        : FeedbackScript.plain(command, home);
+        List<String> words = launch.feedback().isPresent()
+                ? FeedbackScript.reporting(
+                        command, home, head.toString(), launch.feedback().get(), mark)
+                : FeedbackScript.plain(command, home);
         var environment = new java.util.TreeMap<>(launch.program().environment());
         environment.put("PATH", "/usr/bin:/bin");
         return new Confinement(

@@ -15,16 +15,11 @@ public final class ThrownWords {
         }
         String name = threw.type().substring(threw.type().lastIndexOf('.') + 1);
         return switch (name) {
-            case "StackOverflowError", "RecursionError" ->
-                    "the recursion is too deep: stack overflow";
+            case "StackOverflowError", "RecursionError" -> "the recursion is too deep: stack overflow";
             case "OutOfMemoryError", "MemoryError" ->
-                    isAboutThreads(threw)
-                            ? "it started more threads than it may"
-                            : outOfMemory(limits);
+                isAboutThreads(threw) ? "it started more threads than it may" : outOfMemory(limits);
             default ->
-                    threw.message().isEmpty() || threw.message().equals("null")
-                            ? name
-                            : name + ": " + threw.message();
+                threw.message().isEmpty() || threw.message().equals("null") ? name : name + ": " + threw.message();
         };
     }
 

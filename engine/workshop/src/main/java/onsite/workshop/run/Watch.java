@@ -50,9 +50,7 @@ final class Watch {
             while (!over) {
                 long nap = Math.max(NAP_NANOS_MIN, look());
                 if (!over) {
-                    var _ =
-                            changed.awaitNanos(
-                                    memoryBytes > 0 ? Math.min(nap, 20 * NAP_NANOS_MIN) : nap);
+                    var _ = changed.awaitNanos(memoryBytes > 0 ? Math.min(nap, 20 * NAP_NANOS_MIN) : nap);
                 }
             }
         } catch (InterruptedException | UncheckedIOException e) {
@@ -91,11 +89,10 @@ final class Watch {
         if (left <= 0) {
             left += process.starvedNanos();
         }
-        boolean isHeldUp =
-                left <= 0
-                        && -left < WALLS_EXTRA_MAX * wallNanos
-                        && cpu - cpuNanosAtStart < wallNanos
-                        && process.isAwake();
+        boolean isHeldUp = left <= 0
+                && -left < WALLS_EXTRA_MAX * wallNanos
+                && cpu - cpuNanosAtStart < wallNanos
+                && process.isAwake();
         return isHeldUp ? HELD_UP_NAP_NANOS : left;
     }
 

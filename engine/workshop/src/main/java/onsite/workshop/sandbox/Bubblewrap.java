@@ -38,22 +38,18 @@ final class Bubblewrap implements Sandbox {
     /// @param scratch where the compiled system call filters are kept
     /// @return empty where bubblewrap is missing or the kernel refuses namespaces; the reason goes
     ///   to `complaints`
-    static Optional<Bubblewrap> open(
-            Path scratch, SharedLibraries libraries, List<String> complaints) throws IOException {
+    static Optional<Bubblewrap> open(Path scratch, SharedLibraries libraries, List<String> complaints)
+            throws IOException {
         Optional<BubblewrapRelease> bwrap = Programs.find("bwrap").flatMap(BubblewrapRelease::of);
         if (bwrap.isEmpty()) {
-            complaints.add(
-                    "bubblewrap is not installed: apt-get install bubblewrap (or your system's package)");
+            complaints.add("bubblewrap is not installed: apt-get install bubblewrap (or your system's package)");
             return Optional.empty();
         }
         return open(bwrap.get(), scratch, libraries, complaints);
     }
 
     static Optional<Bubblewrap> open(
-            BubblewrapRelease bwrap,
-            Path scratch,
-            SharedLibraries libraries,
-            List<String> complaints)
+            BubblewrapRelease bwrap, Path scratch, SharedLibraries libraries, List<String> complaints)
             throws IOException {
         if (!bwrap.isUsable()) {
             complaints.add(bwrap + " is too old: install 0.5 or newer, and put it on your PATH");
@@ -61,45 +57,36 @@ final class Bubblewrap implements Sandbox {
         }
         SystemCallFilters filters = SystemCallFilters.in(scratch.toAbsolutePath());
         if (filters.alone().isEmpty()) {
-            complaints.add(
-                    "no system call filter for this processor: namespaces alone confine submissions");
+            complaints.add("no system call filter for this processor: namespaces alone confine submissions");
         }
         boolean root = "root".equals(System.getProperty("user.name"));
         Optional<Path> setpriv = root ? Programs.find("setpriv") : Optional.empty();
         ResourceGroups groups =
-                CgroupV2.open()
-                        .<ResourceGroups>map(g -> g)
-                        .or(CgroupV1::open)
-                        .orElseGet(RlimitsOnly::new);
+                CgroupV2.open().<ResourceGroups>map(g -> g).or(CgroupV1::open).orElseGet(RlimitsOnly::new);
         if (groups instanceof RlimitsOnly) {
-            complaints.add(
-                    "control groups can't be written: memory and processes are bounded by rlimits alone");
+            complaints.add("control groups can't be written: memory and processes are bounded by rlimits alone");
             // A control group counts the files in /tmp as memory.
             if (!bwrap.limitsScratch()) {
-                complaints.add(
-                        bwrap
-                                + " can't limit the size of /tmp, so a submission could fill your"
-                                + " memory with files: install 0.7 or newer");
+                complaints.add(bwrap
+                        + " can't limit the size of /tmp, so a submission could fill your"
+                        + " memory with files: install 0.7 or newer");
             }
         }
         boolean needsPrlimit = groups instanceof RlimitsOnly && setpriv.isEmpty();
         Optional<Path> prlimit = needsPrlimit ? Programs.find("prlimit") : Optional.empty();
         if (needsPrlimit && prlimit.isEmpty()) {
-            complaints.add(
-                    "prlimit (util-linux) is missing: nothing bounds how many processes are started");
+            complaints.add("prlimit (util-linux) is missing: nothing bounds how many processes are started");
         }
-        var script =
-                new BubblewrapScript(
-                        bwrap,
-                        setpriv,
-                        prlimit,
-                        groups instanceof RlimitsOnly,
-                        filters,
-                        libraries,
-                        CacheFile.write(
-                                scratch.toAbsolutePath().resolve("hosts"),
-                                "127.0.0.1 localhost sandbox\n"
-                                        .getBytes(StandardCharsets.US_ASCII)));
+        var script = new BubblewrapScript(
+                bwrap,
+                setpriv,
+                prlimit,
+                groups instanceof RlimitsOnly,
+                filters,
+                libraries,
+                CacheFile.write(
+                        scratch.toAbsolutePath().resolve("hosts"),
+                        "127.0.0.1 localhost sandbox\n".getBytes(StandardCharsets.US_ASCII)));
         var sandbox = new Bubblewrap(script, groups, libraries);
         String refusal = sandbox.tryOut();
         if (!refusal.isEmpty()) {
@@ -137,26 +124,20 @@ final class Bubblewrap implements Sandbox {
         Path shell = Path.of("/bin/sh");
         var mounts = new ArrayList<Confinement.Mount>(libraries.mounts(List.of(shell)));
         mounts.add(Confinement.Mount.same(shell));
-        var confinement =
-                new Confinement(
-                        List.of("/bin/sh", "-c", "exit 7"),
-                        mounts,
-                        Optional.empty(),
-                        Map.of(),
-                        64L << 20,
-                        16,
-                        1 << 20,
-                        1 << 20);
+        var confinement = new Confinement(
+                List.of("/bin/sh", "-c", "exit 7"),
+                mounts,
+                Optional.empty(),
+                Map.of(),
+                64L << 20,
+                16,
+                1 << 20,
+                1 << 20);
         try (SandboxedProcess process = start(confinement)) {
             process.onExit().get(20, TimeUnit.SECONDS);
-            String said =
-                    new String(process.errors().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return process.await().status() == 7
-                    ? ""
-                    : said.isEmpty() ? "it ended with " + process.await() : said;
-        } catch (IOException
-                | java.util.concurrent.ExecutionException
-                | java.util.concurrent.TimeoutException e) {
+            String said = new String(process.errors().readAllBytes(), StandardCharsets.UTF_8).strip();
+            return process.await().status() == 7 ? "" : said.isEmpty() ? "it ended with " + process.await() : said;
+        } catch (IOException | java.util.concurrent.ExecutionException | java.util.concurrent.TimeoutException e) {
             return String.valueOf(e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -175,8 +156,7 @@ final class Bubblewrap implements Sandbox {
     }
 
     @Override
-    public SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network)
-            throws IOException {
+    public SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network) throws IOException {
         starting.readLock().lock();
         try {
             if (closed) {
@@ -188,8 +168,8 @@ final class Bubblewrap implements Sandbox {
         }
     }
 
-    private SandboxedProcess started(
-            Confinement confinement, Optional<PrivateNetwork.Holder> network) throws IOException {
+    private SandboxedProcess started(Confinement confinement, Optional<PrivateNetwork.Holder> network)
+            throws IOException {
         ResourceGroup group = groups.create(confinement.memoryBytes(), confinement.processes() + 2);
         try {
             List<String> command = List.of("/bin/sh", "-c", script.of(confinement, group, network));
@@ -209,24 +189,22 @@ final class Bubblewrap implements Sandbox {
         Path shell = Path.of("/bin/sh");
         var mounts = new ArrayList<Confinement.Mount>(libraries.mounts(List.of(shell)));
         mounts.add(Confinement.Mount.same(shell));
-        var waiting =
-                new Confinement(
-                        List.of("/bin/sh", "-c", "echo; read -r line"),
-                        mounts,
-                        Optional.empty(),
-                        Map.of(),
-                        64L << 20,
-                        16,
-                        0,
-                        0);
+        var waiting = new Confinement(
+                List.of("/bin/sh", "-c", "echo; read -r line"),
+                mounts,
+                Optional.empty(),
+                Map.of(),
+                64L << 20,
+                16,
+                0,
+                0);
         SandboxedProcess process = start(waiting);
         Optional<Long> inside = Optional.empty();
         try {
             if (process.output().read() >= 0) {
-                inside =
-                        ProcessHandle.of(process.pid())
-                                .flatMap(bwrap -> bwrap.children().findFirst())
-                                .map(ProcessHandle::pid);
+                inside = ProcessHandle.of(process.pid())
+                        .flatMap(bwrap -> bwrap.children().findFirst())
+                        .map(ProcessHandle::pid);
             }
         } catch (IOException e) {
             process.close();
@@ -236,8 +214,7 @@ final class Bubblewrap implements Sandbox {
             process.close();
             throw new IOException("a private network can't be made");
         }
-        return new PrivateNetwork(
-                Optional.of(new PrivateNetwork.Holder(process, inside.get(), script.nextUser())));
+        return new PrivateNetwork(Optional.of(new PrivateNetwork.Holder(process, inside.get(), script.nextUser())));
     }
 
     @Override

@@ -16,11 +16,8 @@ record BubblewrapRelease(Path program, int major, int minor) {
         return Programs.outputOf(List.of(program.toString(), "--version"))
                 .map(VERSION::matcher)
                 .filter(Matcher::find)
-                .map(found ->
-                        new BubblewrapRelease(
-                                program,
-                                Integer.parseInt(found.group(1)),
-                                Integer.parseInt(found.group(2))));
+                .map(found -> new BubblewrapRelease(
+                        program, Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))));
     }
 
     /// 0.5 added `--perms` and `--clearenv`.

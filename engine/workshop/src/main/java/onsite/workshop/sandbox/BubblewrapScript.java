@@ -62,9 +62,7 @@ final class BubblewrapScript {
                 .append(confinement.fileBytes() / 512)
                 .append("; ");
         if (boundsProcesses && setpriv.isPresent()) {
-            script.append("ulimit -u ")
-                    .append(confinement.processes())
-                    .append(" 2>/dev/null || true; ");
+            script.append("ulimit -u ").append(confinement.processes()).append(" 2>/dev/null || true; ");
         }
         script.append(confinement.redirection()).append("exec ");
         Confinement seen = confinement;
@@ -82,9 +80,7 @@ final class BubblewrapScript {
     /// Enters the namespaces of a network. Without root, a process may do so only as a member of
     /// the user namespace that the network belongs to.
     private List<String> joining(PrivateNetwork.Holder network) throws IOException {
-        Path nsenter =
-                Programs.find("nsenter")
-                        .orElseThrow(() -> new IOException("nsenter (util-linux) is missing"));
+        Path nsenter = Programs.find("nsenter").orElseThrow(() -> new IOException("nsenter (util-linux) is missing"));
         String namespaces = "/proc/" + network.pid() + "/ns/";
         var command = new ArrayList<>(List.of(nsenter.toString(), "--net=" + namespaces + "net"));
         if (setpriv.isEmpty()) {
@@ -94,30 +90,16 @@ final class BubblewrapScript {
         return command;
     }
 
-    private List<String> bwrapCommand(
-            Confinement confinement, Optional<PrivateNetwork.Holder> network) {
+    private List<String> bwrapCommand(Confinement confinement, Optional<PrivateNetwork.Holder> network) {
         var command = new ArrayList<String>();
         command.add(bwrap.program().toString());
-        command.addAll(
-                List.of("--unshare-pid", "--unshare-ipc", "--unshare-uts", "--unshare-cgroup-try"));
+        command.addAll(List.of("--unshare-pid", "--unshare-ipc", "--unshare-uts", "--unshare-cgroup-try"));
         if (network.isEmpty()) {
             command.add("--unshare-net");
         }
-        command.addAll(
-                List.of(
-                        "--hostname",
-                        "sandbox",
-                        "--new-session",
-                        "--die-with-parent",
-                        "--clearenv"));
+        command.addAll(List.of("--hostname", "sandbox", "--new-session", "--die-with-parent", "--clearenv"));
         if (setpriv.isEmpty()) {
-            command.addAll(
-                    List.of(
-                            "--unshare-user",
-                            "--uid",
-                            "" + USER_INSIDE,
-                            "--gid",
-                            "" + USER_INSIDE));
+            command.addAll(List.of("--unshare-user", "--uid", "" + USER_INSIDE, "--gid", "" + USER_INSIDE));
         }
         command.addAll(List.of("--cap-drop", "ALL"));
         command.addAll(List.of("--proc", "/proc"));
@@ -133,11 +115,8 @@ final class BubblewrapScript {
         confinement.mounts().forEach(mount -> addMount(command, mount));
         confinement
                 .writable()
-                .ifPresent(folder ->
-                        command.addAll(List.of("--bind", folder.toString(), folder.toString())));
-        confinement
-                .environment()
-                .forEach((name, value) -> command.addAll(List.of("--setenv", name, value)));
+                .ifPresent(folder -> command.addAll(List.of("--bind", folder.toString(), folder.toString())));
+        confinement.environment().forEach((name, value) -> command.addAll(List.of("--setenv", name, value)));
         setpriv.ifPresent(path -> addSetpriv(command, path));
         prlimit.ifPresent(path -> addProgram(command, path));
         command.addAll(List.of("--remount-ro", "/"));
@@ -147,12 +126,7 @@ final class BubblewrapScript {
         setpriv.ifPresent(path -> command.addAll(privilegesDropped(path, user)));
         // set inside, where the kernel counts the processes of this user namespace alone
         prlimit.ifPresent(path ->
-                command.addAll(
-                        List.of(
-                                path.toString(),
-                                "--nproc=" + confinement.processes(),
-                                "--core=0",
-                                "--")));
+                command.addAll(List.of(path.toString(), "--nproc=" + confinement.processes(), "--core=0", "--")));
         command.addAll(confinement.command());
         return command;
     }
@@ -172,13 +146,10 @@ final class BubblewrapScript {
     private void addFolders(List<String> command, Confinement confinement) {
         var folders = new TreeSet<Path>();
         Stream<Path> targets = confinement.mounts().stream().map(Confinement.Mount::target);
-        Stream<Path> programs =
-                Stream.concat(setpriv.stream(), prlimit.stream())
-                        .flatMap(program ->
-                                Stream.concat(
-                                        Stream.of(program),
-                                        libraries.mounts(List.of(program)).stream()
-                                                .map(Confinement.Mount::target)));
+        Stream<Path> programs = Stream.concat(setpriv.stream(), prlimit.stream())
+                .flatMap(program -> Stream.concat(
+                        Stream.of(program),
+                        libraries.mounts(List.of(program)).stream().map(Confinement.Mount::target)));
         Stream.concat(Stream.concat(targets, confinement.writable().stream()), programs)
                 .forEach(target -> {
                     for (Path above = target.getParent();
@@ -187,23 +158,16 @@ final class BubblewrapScript {
                         folders.add(above);
                     }
                 });
-        folders.forEach(
-                folder -> command.addAll(List.of("--perms", "0755", "--dir", folder.toString())));
+        folders.forEach(folder -> command.addAll(List.of("--perms", "0755", "--dir", folder.toString())));
     }
 
     private static void addMount(List<String> command, Confinement.Mount mount) {
-        command.addAll(List.of("--ro-bind", mount.source().toString(), mount.target().toString()));
+        command.addAll(
+                List.of("--ro-bind", mount.source().toString(), mount.target().toString()));
     }
 
     private void addSetpriv(List<String> command, Path program) {
-        command.addAll(
-                List.of(
-                        "--cap-add",
-                        "CAP_SETUID",
-                        "--cap-add",
-                        "CAP_SETGID",
-                        "--cap-add",
-                        "CAP_SETPCAP"));
+        command.addAll(List.of("--cap-add", "CAP_SETUID", "--cap-add", "CAP_SETGID", "--cap-add", "CAP_SETPCAP"));
         addProgram(command, program);
     }
 

@@ -38,19 +38,17 @@ public final class CacheFile {
     /// may have spoiled it. If the process that holds the lock dies, the lock is released.
     ///
     /// @param parts other files that the maker creates, or folders of them
-    public static <E extends Exception> void makeOnce(Path file, Maker<E> maker, Path... parts)
-            throws IOException, E {
+    public static <E extends Exception> void makeOnce(Path file, Maker<E> maker, Path... parts) throws IOException, E {
         if (isIntact(file, parts)) {
             return;
         }
         Files.createDirectories(file.getParent());
         // A file lock belongs to the whole process, so threads need a lock of their own.
         synchronized (LOCKS.computeIfAbsent(file, missing -> new Object())) {
-            try (var channel =
-                            FileChannel.open(
-                                    file.resolveSibling(file.getFileName() + ".lock"),
-                                    StandardOpenOption.CREATE,
-                                    StandardOpenOption.WRITE);
+            try (var channel = FileChannel.open(
+                            file.resolveSibling(file.getFileName() + ".lock"),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.WRITE);
                     var _ = lock(channel).orElse(null)) {
                 if (!isIntact(file, parts)) {
                     Files.deleteIfExists(file);
@@ -133,11 +131,7 @@ public final class CacheFile {
         try {
             Files.write(unfinished, content);
             unfinished.toFile().setReadable(true, false);
-            return Files.move(
-                    unfinished,
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            return Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(unfinished);
         }

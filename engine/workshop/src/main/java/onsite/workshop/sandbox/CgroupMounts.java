@@ -22,9 +22,7 @@ final class CgroupMounts {
         var folders = new HashMap<String, Path>();
         for (Mount mount : mounts()) {
             for (String controller : controllers) {
-                if (mount.type.equals("cgroup")
-                        && mount.options.contains(controller)
-                        && own.containsKey(controller)) {
+                if (mount.type.equals("cgroup") && mount.options.contains(controller) && own.containsKey(controller)) {
                     folders.put(controller, inside(mount, own.get(controller)));
                 }
             }
@@ -73,12 +71,7 @@ final class CgroupMounts {
             String[] before = halves[0].split(" ");
             String[] after = halves[1].split(" ");
             if (after[0].startsWith("cgroup")) {
-                mounts.add(
-                        new Mount(
-                                before[3],
-                                Path.of(before[4]),
-                                after[0],
-                                Arrays.asList(after[2].split(","))));
+                mounts.add(new Mount(before[3], Path.of(before[4]), after[0], Arrays.asList(after[2].split(","))));
             }
         }
         return mounts;

@@ -117,7 +117,9 @@ final class CgroupV1 implements ResourceGroups {
 
         @Override
         public List<Path> membership() {
-            return folders.all().stream().map(folder -> folder.resolve("cgroup.procs")).toList();
+            return folders.all().stream()
+                    .map(folder -> folder.resolve("cgroup.procs"))
+                    .toList();
         }
 
         @Override
@@ -147,8 +149,7 @@ final class CgroupV1 implements ResourceGroups {
 
         @Override
         public long memoryBytesMax() {
-            return Math.max(
-                    0, ControlFile.readLong(memory("memory.max_usage_in_bytes")) - baselineBytes);
+            return Math.max(0, ControlFile.readLong(memory("memory.max_usage_in_bytes")) - baselineBytes);
         }
 
         @Override

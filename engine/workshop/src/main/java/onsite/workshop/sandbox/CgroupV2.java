@@ -58,8 +58,7 @@ final class CgroupV2 implements ResourceGroups {
 
     private void removeAbandoned() throws IOException {
         try (Stream<Path> children = Files.list(parent)) {
-            children.filter(child -> CgroupMounts.isAbandoned(child, PREFIX))
-                    .forEach(GroupReaper::removed);
+            children.filter(child -> CgroupMounts.isAbandoned(child, PREFIX)).forEach(GroupReaper::removed);
         }
     }
 

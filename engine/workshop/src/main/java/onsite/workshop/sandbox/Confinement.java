@@ -39,16 +39,7 @@ public record Confinement(
             int processes,
             long fileBytes,
             long scratchBytes) {
-        this(
-                command,
-                mounts,
-                writable,
-                environment,
-                memoryBytes,
-                processes,
-                fileBytes,
-                scratchBytes,
-                false);
+        this(command, mounts, writable, environment, memoryBytes, processes, fileBytes, scratchBytes, false);
     }
 
     /// @param source on the host

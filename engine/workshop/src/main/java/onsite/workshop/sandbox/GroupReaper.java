@@ -21,9 +21,8 @@ final class GroupReaper implements AutoCloseable {
     private static final long PAUSE_MILLIS_MAX = 100;
 
     private final Set<Path> remaining = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService executor =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("cgroup-reaper").factory());
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("cgroup-reaper").factory());
     private volatile boolean closed;
 
     void remove(List<Path> folders) {
@@ -41,11 +40,7 @@ final class GroupReaper implements AutoCloseable {
             left |= !done(folder);
         }
         if (left && attempt < ATTEMPTS_MAX && !closed) {
-            var _ =
-                    executor.schedule(
-                            () -> attempt(folders, attempt + 1),
-                            pauseMillis(attempt),
-                            TimeUnit.MILLISECONDS);
+            var _ = executor.schedule(() -> attempt(folders, attempt + 1), pauseMillis(attempt), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -79,14 +74,12 @@ final class GroupReaper implements AutoCloseable {
     /// Whoever is left in a group that is to go. A sandbox that was killed while it was being set
     /// up can have a child that has not yet asked to die with it.
     static void killMembers(Path folder) {
-        members(folder)
-                .forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
+        members(folder).forEach(pid -> ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly));
     }
 
     static LongStream members(Path folder) {
         try {
-            return Files.readAllLines(folder.resolve("cgroup.procs")).stream()
-                    .mapToLong(Long::parseLong);
+            return Files.readAllLines(folder.resolve("cgroup.procs")).stream().mapToLong(Long::parseLong);
         } catch (IOException e) {
             return LongStream.empty(); // the last of them has gone meanwhile
         }

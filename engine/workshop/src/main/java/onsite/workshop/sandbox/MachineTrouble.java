@@ -21,9 +21,7 @@ public enum MachineTrouble {
     PERMISSION(
             "it can't access one of its own files. Check the permissions of its folders",
             "permission denied|accessdeniedexception|read-only file system"),
-    MISSING_FILE(
-            "one of its own files is missing. Restart Onsite",
-            "no such file|nosuchfileexception|: not found"),
+    MISSING_FILE("one of its own files is missing. Restart Onsite", "no such file|nosuchfileexception|: not found"),
     RESOURCES(
             "this computer is out of processes or file handles. Close other programs",
             "cannot fork|resource temporarily unavailable|too many open files"),
@@ -31,18 +29,15 @@ public enum MachineTrouble {
             "its data folder is on a disk that doesn't allow programs (noexec). Set ONSITE_HOME to another folder",
             "may not be executed"),
     START("the sandbox didn't start. Run ./onsite doctor", "the sandbox did not start"),
-    PAUSE(
-            "this computer kept pausing or stopping it. Close other programs",
-            "was killed repeatedly");
+    PAUSE("this computer kept pausing or stopping it. Close other programs", "was killed repeatedly");
 
     private static final Logger LOG = LoggerFactory.getLogger(MachineTrouble.class);
 
     /// Compiling Go's standard library needs about this much.
     private static final long ROOM_BYTES_MIN = 200_000_000;
 
-    private static final Pattern FAILED_START =
-            Pattern.compile(
-                    "(?:(?:bwrap|setpriv|nsenter): |\\S*sh: (?:line )?\\d+: (?:exec: |ulimit: |Cannot fork)).*");
+    private static final Pattern FAILED_START = Pattern.compile(
+            "(?:(?:bwrap|setpriv|nsenter): |\\S*sh: (?:line )?\\d+: (?:exec: |ulimit: |Cannot fork)).*");
 
     private final String causeAndRemedy;
     private final String symptoms;
@@ -113,17 +108,10 @@ public enum MachineTrouble {
             return Optional.of("Onsite can't write to " + folder + ": change its permissions");
         }
         if (forbidsPrograms(folder)) {
-            return Optional.of(
-                    folder
-                            + " is on a disk that doesn't allow programs (noexec): Go needs another folder");
+            return Optional.of(folder + " is on a disk that doesn't allow programs (noexec): Go needs another folder");
         }
         long free = folder.toFile().getUsableSpace();
-        return Optional.of(
-                        "only "
-                                + free / 1_000_000
-                                + " MB are free for "
-                                + folder
-                                + ": free some space")
+        return Optional.of("only " + free / 1_000_000 + " MB are free for " + folder + ": free some space")
                 .filter(_ -> free < ROOM_BYTES_MIN);
     }
 

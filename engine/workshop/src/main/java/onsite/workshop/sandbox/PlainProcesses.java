@@ -14,26 +14,22 @@ final class PlainProcesses implements Sandbox {
     private final Spawner spawner = new Spawner();
 
     @Override
-    public SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network)
-            throws IOException {
+    public SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network) throws IOException {
         var command = new ArrayList<String>();
         for (String word : confinement.command()) {
             command.add(onHost(word, confinement));
         }
         var environment = new HashMap<String, String>();
-        confinement
-                .environment()
-                .forEach((name, value) -> environment.put(name, onHost(value, confinement)));
-        List<String> limited =
-                List.of(
-                        "/bin/sh",
-                        "-c",
-                        "ulimit -c 0; ulimit -f "
-                                + confinement.fileBytes() / 512
-                                + "; "
-                                + confinement.redirection()
-                                + "exec "
-                                + ShellQuoting.quote(command));
+        confinement.environment().forEach((name, value) -> environment.put(name, onHost(value, confinement)));
+        List<String> limited = List.of(
+                "/bin/sh",
+                "-c",
+                "ulimit -c 0; ulimit -f "
+                        + confinement.fileBytes() / 512
+                        + "; "
+                        + confinement.redirection()
+                        + "exec "
+                        + ShellQuoting.quote(command));
         ResourceGroup group = groups.create(confinement.memoryBytes(), confinement.processes());
         Process process = spawner.start(limited, environment);
         group.started(process.toHandle());
@@ -51,7 +47,8 @@ final class PlainProcesses implements Sandbox {
         for (Confinement.Mount mount : confinement.mounts()) {
             Path target = mount.target();
             if (!target.equals(mount.source()) && translated.contains(target.toString())) {
-                translated = translated.replace(target.toString(), mount.source().toString());
+                translated =
+                        translated.replace(target.toString(), mount.source().toString());
             }
         }
         return translated;

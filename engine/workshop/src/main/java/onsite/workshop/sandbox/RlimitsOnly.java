@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// shows them, or as the JDK does where there is no `/proc`; bounds are the rlimits that the
 /// process sets for itself.
 final class RlimitsOnly implements ResourceGroups {
-    private static final boolean KERNEL_LISTS_CHILDREN =
-            Files.exists(Path.of("/proc/thread-self/children"));
+    private static final boolean KERNEL_LISTS_CHILDREN = Files.exists(Path.of("/proc/thread-self/children"));
 
     /// A run asks for the CPU time after each of hundreds of tests, but the kernel counts it only
     /// in ticks of this length.
@@ -50,8 +49,7 @@ final class RlimitsOnly implements ResourceGroups {
         }
         for (int i = 0; i < found.size(); i++) {
             Path threads = Path.of("/proc/" + found.get(i).pid() + "/task");
-            for (String thread :
-                    Objects.requireNonNullElse(threads.toFile().list(), new String[0])) {
+            for (String thread : Objects.requireNonNullElse(threads.toFile().list(), new String[0])) {
                 children(threads.resolve(thread))
                         .filter(child -> !found.contains(child))
                         .forEach(found::add);
@@ -122,8 +120,7 @@ final class RlimitsOnly implements ResourceGroups {
         private static long statusKib(long pid, String field) {
             try {
                 for (String line :
-                        Files.readAllLines(
-                                Path.of("/proc/" + pid + "/status"), StandardCharsets.ISO_8859_1)) {
+                        Files.readAllLines(Path.of("/proc/" + pid + "/status"), StandardCharsets.ISO_8859_1)) {
                     if (line.startsWith(field)) {
                         return Long.parseLong(line.replaceAll("\\D", ""));
                     }

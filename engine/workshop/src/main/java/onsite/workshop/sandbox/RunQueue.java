@@ -52,10 +52,9 @@ final class RunQueue {
     private static long waitedNanos(Path thread) {
         try {
             // time on a CPU, time waiting for one, number of time slices
-            String[] numbers =
-                    Files.readString(thread.resolve("schedstat"), StandardCharsets.US_ASCII)
-                            .strip()
-                            .split(" ");
+            String[] numbers = Files.readString(thread.resolve("schedstat"), StandardCharsets.US_ASCII)
+                    .strip()
+                    .split(" ");
             return Long.parseLong(numbers[1]);
         } catch (IOException e) {
             return 0;

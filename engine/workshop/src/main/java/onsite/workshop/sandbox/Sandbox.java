@@ -12,8 +12,7 @@ public interface Sandbox extends AutoCloseable {
     }
 
     /// @param network that the process joins
-    SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network)
-            throws IOException;
+    SandboxedProcess start(Confinement confinement, Optional<PrivateNetwork> network) throws IOException;
 
     /// A new network for processes of this sandbox.
     ///

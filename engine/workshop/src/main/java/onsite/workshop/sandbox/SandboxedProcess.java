@@ -76,12 +76,10 @@ public final class SandboxedProcess implements AutoCloseable {
     public void kill() {
         process.toHandle().destroyForcibly();
         // what it started goes with it, or else holds the streams open: they are closed then
-        var _ =
-                process.onExit()
-                        .thenRunAsync(
-                                process::destroyForcibly,
-                                CompletableFuture.delayedExecutor(
-                                        STREAM_SECONDS_MAX, TimeUnit.SECONDS));
+        var _ = process.onExit()
+                .thenRunAsync(
+                        process::destroyForcibly,
+                        CompletableFuture.delayedExecutor(STREAM_SECONDS_MAX, TimeUnit.SECONDS));
     }
 
     public CompletableFuture<Process> onExit() {

@@ -11,8 +11,7 @@ public final class Sandboxes {
 
     /// @param scratch a folder of the judge's own
     /// @param complaints receives a sentence for everything that is weaker than it could be
-    public static Sandbox open(Path scratch, SharedLibraries libraries, List<String> complaints)
-            throws IOException {
+    public static Sandbox open(Path scratch, SharedLibraries libraries, List<String> complaints) throws IOException {
         if (System.getProperty("os.name").equals("Linux")) {
             Optional<Bubblewrap> bubblewrap = Bubblewrap.open(scratch, libraries, complaints);
             if (bubblewrap.isPresent()) {

@@ -38,13 +38,7 @@ final class Seccomp {
     private static final int SOCK_STREAM = 1;
     private static final int SOCKET_TYPES = 0xf; // the other bits are flags
     private static final int NEW_NAMESPACES =
-            0x10000000
-                    | 0x00020000
-                    | 0x02000000
-                    | 0x04000000
-                    | 0x08000000
-                    | 0x20000000
-                    | 0x40000000;
+            0x10000000 | 0x00020000 | 0x02000000 | 0x04000000 | 0x08000000 | 0x20000000 | 0x40000000;
 
     /// The numbers of the calls that are refused, on one kind of processor.
     ///
@@ -52,57 +46,38 @@ final class Seccomp {
     /// @param abiEnd numbers from here on belong to another calling convention; 0 if there is none
     @SuppressWarnings("ArrayRecordComponent") // two constants
     private record Abi(
-            int audit,
-            int abiEnd,
-            int cloneCall,
-            int clone3Call,
-            int socketCall,
-            int socketpairCall,
-            int[] refused) {
-        static final Abi X86_64 =
-                new Abi(
-                        0xC000003E,
-                        0x40000000, // x32
-                        56,
-                        435,
-                        41,
-                        53,
-                        new int[] {
-                            101, 310, 311, 312, // ptrace, process_vm_readv, process_vm_writev, kcmp
-                            155, 161, 165, 166, // pivot_root, chroot, mount, umount2
-                            428, 429, 430, 431, 432, 433, 442, // open_tree … fspick, mount_setattr
-                            272, 308, // unshare, setns
-                            248, 249, 250, // add_key, request_key, keyctl
-                            298, 321, 323, // perf_event_open, bpf, userfaultfd
-                            425, 426, 427, // io_uring
-                            175, 176, 313, 246, 320, 169, 167,
-                            168, // modules, kexec, reboot, swapon, swapoff
-                            163, 164, 170, 171, 172, 173, 227, 305,
-                            159, // acct, settimeofday, names, iopl, clocks
-                            133, 259, // mknod, mknodat
-                            303, 304, // name_to_handle_at, open_by_handle_at
-                            434, 438, 424, // pidfd_open, pidfd_getfd, pidfd_send_signal
-                            300, 301, // fanotify
-                            279, 256, 237, 238,
-                            239, // move_pages, migrate_pages, mbind, set_mempolicy, get_mempolicy
-                            134, 139, 156, 180, 212, // obsolete ones
-                            103, // syslog
-                            251, 252, // ioprio
-                        });
-        static final Abi AARCH64 =
-                new Abi(
-                        0xC00000B7,
-                        0,
-                        220,
-                        435,
-                        198,
-                        199,
-                        new int[] {
-                            117, 270, 271, 272, 41, 51, 40, 39, 428, 429, 430, 431, 432, 433, 442,
-                            97, 268, 217, 218, 219, 241, 280, 282, 425, 426, 427, 105, 106, 273,
-                            104, 294, 142, 224, 225, 89, 170, 161, 162, 112, 266, 171, 33, 264, 265,
-                            434, 438, 424, 262, 263, 239, 238, 235, 237, 236, 116, 30, 31,
-                        });
+            int audit, int abiEnd, int cloneCall, int clone3Call, int socketCall, int socketpairCall, int[] refused) {
+        static final Abi X86_64 = new Abi(
+                0xC000003E,
+                0x40000000, // x32
+                56,
+                435,
+                41,
+                53,
+                new int[] {
+                    101, 310, 311, 312, // ptrace, process_vm_readv, process_vm_writev, kcmp
+                    155, 161, 165, 166, // pivot_root, chroot, mount, umount2
+                    428, 429, 430, 431, 432, 433, 442, // open_tree … fspick, mount_setattr
+                    272, 308, // unshare, setns
+                    248, 249, 250, // add_key, request_key, keyctl
+                    298, 321, 323, // perf_event_open, bpf, userfaultfd
+                    425, 426, 427, // io_uring
+                    175, 176, 313, 246, 320, 169, 167, 168, // modules, kexec, reboot, swapon, swapoff
+                    163, 164, 170, 171, 172, 173, 227, 305, 159, // acct, settimeofday, names, iopl, clocks
+                    133, 259, // mknod, mknodat
+                    303, 304, // name_to_handle_at, open_by_handle_at
+                    434, 438, 424, // pidfd_open, pidfd_getfd, pidfd_send_signal
+                    300, 301, // fanotify
+                    279, 256, 237, 238, 239, // move_pages, migrate_pages, mbind, set_mempolicy, get_mempolicy
+                    134, 139, 156, 180, 212, // obsolete ones
+                    103, // syslog
+                    251, 252, // ioprio
+                });
+        static final Abi AARCH64 = new Abi(0xC00000B7, 0, 220, 435, 198, 199, new int[] {
+            117, 270, 271, 272, 41, 51, 40, 39, 428, 429, 430, 431, 432, 433, 442, 97, 268, 217, 218, 219, 241, 280,
+            282, 425, 426, 427, 105, 106, 273, 104, 294, 142, 224, 225, 89, 170, 161, 162, 112, 266, 171, 33, 264, 265,
+            434, 438, 424, 262, 263, 239, 238, 235, 237, 236, 116, 30, 31,
+        });
     }
 
     private record Instruction(int code, int whenTrue, int whenFalse, int value) {}

@@ -19,12 +19,10 @@ import java.util.stream.Stream;
 /// `ldd` takes a tenth of a second for all the libraries of a JDK or of Python, so its results are
 /// kept in a file. They stay valid until the programs or the libraries change.
 public final class SharedLibraries {
-    private static final Pattern PATH =
-            Pattern.compile("(?m)(?:^|=>)\\s*(/(?:(?!=>).)+) \\(0x[0-9a-f]+\\)");
+    private static final Pattern PATH = Pattern.compile("(?m)(?:^|=>)\\s*(/(?:(?!=>).)+) \\(0x[0-9a-f]+\\)");
 
     private final Path folder;
-    private final ConcurrentHashMap<List<Path>, List<Confinement.Mount>> known =
-            new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<List<Path>, List<Confinement.Mount>> known = new ConcurrentHashMap<>();
 
     /// @param folder for the results
     public SharedLibraries(Path folder) {
@@ -56,13 +54,13 @@ public final class SharedLibraries {
     private static List<Path> kept(Path file, List<Path> programs) {
         try {
             List<String> lines = Files.readAllLines(file);
-            List<Path> files = lines.stream().map(line -> Path.of(line.split("\t")[0])).toList();
+            List<Path> files =
+                    lines.stream().map(line -> Path.of(line.split("\t")[0])).toList();
             // Older versions also stored the usual folders.
-            boolean holds =
-                    files.size() > programs.size()
-                            && files.subList(0, programs.size()).equals(programs)
-                            && lines.equals(described(files))
-                            && files.stream().allMatch(Files::isRegularFile);
+            boolean holds = files.size() > programs.size()
+                    && files.subList(0, programs.size()).equals(programs)
+                    && lines.equals(described(files))
+                    && files.stream().allMatch(Files::isRegularFile);
             return holds ? files.subList(programs.size(), files.size()) : List.of();
         } catch (IOException e) {
             return List.of();
@@ -71,9 +69,9 @@ public final class SharedLibraries {
 
     private static void keep(Path file, List<Path> programs, List<Path> libraries) {
         try {
-            List<Path> files = Stream.concat(programs.stream(), libraries.stream()).toList();
-            CacheFile.write(
-                    file, String.join("\n", described(files)).getBytes(StandardCharsets.UTF_8));
+            List<Path> files =
+                    Stream.concat(programs.stream(), libraries.stream()).toList();
+            CacheFile.write(file, String.join("\n", described(files)).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             // ldd runs again next time
         }
@@ -96,11 +94,7 @@ public final class SharedLibraries {
             batch.forEach(program -> command.add(program.toString()));
             // ldd answers 1 when one of many files is static; what it printed holds for the others
             Optional<String> output =
-                    Programs.outputOf(
-                            List.of(
-                                    "/bin/sh",
-                                    "-c",
-                                    ShellQuoting.quote(command) + " 2>&1; exit 0"));
+                    Programs.outputOf(List.of("/bin/sh", "-c", ShellQuoting.quote(command) + " 2>&1; exit 0"));
             if (output.isEmpty()) {
                 return List.of();
             }

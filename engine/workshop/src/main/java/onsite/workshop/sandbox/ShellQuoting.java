@@ -8,9 +8,7 @@ public final class ShellQuoting {
     private ShellQuoting() {}
 
     public static String quote(String word) {
-        return word.matches("[A-Za-z0-9_./:=,@%+-]+")
-                ? word
-                : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[A-Za-z0-9_./:=,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     static String quote(List<String> words) {

@@ -11,14 +11,11 @@ import java.util.Optional;
 record SystemCallFilters(Optional<Path> alone, Optional<Path> networked) {
     static SystemCallFilters in(Path scratch) throws IOException {
         return new SystemCallFilters(
-                written(scratch.resolve("seccomp.bpf"), false),
-                written(scratch.resolve("seccomp-network.bpf"), true));
+                written(scratch.resolve("seccomp.bpf"), false), written(scratch.resolve("seccomp-network.bpf"), true));
     }
 
     private static Optional<Path> written(Path file, boolean networked) throws IOException {
         Optional<byte[]> program = Seccomp.program(System.getProperty("os.arch"), networked);
-        return program.isPresent()
-                ? Optional.of(CacheFile.write(file, program.get()))
-                : Optional.empty();
+        return program.isPresent() ? Optional.of(CacheFile.write(file, program.get())) : Optional.empty();
     }
 }

@@ -19,8 +19,9 @@ import onsite.workshop.language.SignatureTypes;
 /// Answers are untrusted and may have 64 MB, so they're streamed, and never parsed into a tree.
 public final class AnswerDecoder {
     /// Beyond a prefix, Python solutions leave anything, such as `float("inf")`.
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .build();
 
     /// Of nodes and links in one answer. Their JSON can be several times as long as their table.
     private static final int TABLE_NUMBERS_MAX = 4_000_000;
@@ -53,20 +54,17 @@ public final class AnswerDecoder {
         }
     }
 
-    private static String prefix(String name, Elements answer)
-            throws IOException, WrongShapeException {
+    private static String prefix(String name, Elements answer) throws IOException, WrongShapeException {
         String returned = answer.get(0);
         Elements elements = Elements.of(answer.get(1));
         if (!returned.matches("\\d{1,9}") || Integer.parseInt(returned) > elements.size()) {
             throw new WrongShapeException(
-                    "it returned %.100s, but %s has %d elements"
-                            .formatted(returned, name, elements.size()));
+                    "it returned %.100s, but %s has %d elements".formatted(returned, name, elements.size()));
         }
         return elements.first(Integer.parseInt(returned));
     }
 
-    private String copy(NodeTable original, Elements answer)
-            throws IOException, WrongShapeException {
+    private String copy(NodeTable original, Elements answer) throws IOException, WrongShapeException {
         String copy = withoutTables(answer.get(0), true);
         if (!isUnchanged(original, answer.get(1))) {
             throw new WrongShapeException("the original has changed, and has to stay as it was");
@@ -87,8 +85,7 @@ public final class AnswerDecoder {
     /// Replaces each table of nodes by its JSON.
     ///
     /// @param isCopy whether all nodes have to be new
-    private String withoutTables(String payload, boolean isCopy)
-            throws IOException, WrongShapeException {
+    private String withoutTables(String payload, boolean isCopy) throws IOException, WrongShapeException {
         if (!hasNodes || payload.indexOf('{') < 0) {
             return payload;
         }
@@ -129,8 +126,7 @@ public final class AnswerDecoder {
         while (json.nextToken() != JsonToken.END_ARRAY) {
             if (!json.hasToken(JsonToken.VALUE_NUMBER_INT)
                     || json.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
-                throw new WrongShapeException(
-                        "a node's value has to be an int, not %.100s".formatted(described(json)));
+                throw new WrongShapeException("a node's value has to be an int, not %.100s".formatted(described(json)));
             }
             table.addNode(json.getLongValue());
             requireRoom(table.size(), room);
@@ -150,8 +146,7 @@ public final class AnswerDecoder {
             throw node < 0 || node >= table.size()
                     ? WrongShapeException.malformed()
                     : new WrongShapeException(
-                            "the answer is no copy: it contains the original node with value "
-                                    + table.value(node));
+                            "the answer is no copy: it contains the original node with value " + table.value(node));
         }
         return table;
     }

@@ -18,13 +18,12 @@ sealed interface Column {
     static Column of(Type type) {
         return switch (type) {
             case Type.Scalar scalar ->
-                    scalar == Type.Scalar.STRING
-                            ? new Strings(new Words(), new ByteArrayOutputStream())
-                            : new Numbers(scalar, new Words());
+                scalar == Type.Scalar.STRING
+                        ? new Strings(new Words(), new ByteArrayOutputStream())
+                        : new Numbers(scalar, new Words());
             case Type.ArrayOf(Type element) -> new Lists(new Words(), of(element));
             case Type.ListOf(Type element) -> new Lists(new Words(), of(element));
-            case Type.Linked kind ->
-                    new Nodes(kind, new Words(), new Words(), new Words(), new Words());
+            case Type.Linked kind -> new Nodes(kind, new Words(), new Words(), new Words(), new Words());
             case Type.Nothing _ -> throw new IllegalArgumentException("void has no values");
         };
     }
@@ -37,8 +36,7 @@ sealed interface Column {
                 case LONG -> words.addLong(json.getLongValue());
                 case BOOLEAN -> words.add(json.getBooleanValue() ? 1 : 0);
                 // NaN and the infinities are strings.
-                case DOUBLE ->
-                        words.addLong(Double.doubleToLongBits(Double.parseDouble(json.getText())));
+                case DOUBLE -> words.addLong(Double.doubleToLongBits(Double.parseDouble(json.getText())));
                 case STRING -> throw new IllegalStateException("a string is no number");
             }
         }
@@ -83,8 +81,7 @@ sealed interface Column {
         }
     }
 
-    record Nodes(Type.Linked kind, Words sizes, Words values, Words linkCounts, Words links)
-            implements Column {
+    record Nodes(Type.Linked kind, Words sizes, Words values, Words linkCounts, Words links) implements Column {
         @Override
         public void add(JsonParser json) throws IOException {
             NodeTable table = NodeInputs.table(kind, json.readValueAsTree());

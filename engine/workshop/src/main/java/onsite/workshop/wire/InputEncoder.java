@@ -49,18 +49,17 @@ public final class InputEncoder {
         return out.toBytes();
     }
 
-    private static void once(List<Parameter> parameters, JsonParser json, Words out)
-            throws IOException {
+    private static void once(List<Parameter> parameters, JsonParser json, Words out) throws IOException {
         var arguments = new Arguments(parameters);
         arguments.add(json);
         arguments.writeTo(out);
     }
 
-    private static void calls(List<Signature.Method> methods, JsonParser json, Words out)
-            throws IOException {
+    private static void calls(List<Signature.Method> methods, JsonParser json, Words out) throws IOException {
         List<String> names = methods.stream().map(Signature.Method::name).toList();
-        List<Arguments> arguments =
-                methods.stream().map(method -> new Arguments(method.parameters())).toList();
+        List<Arguments> arguments = methods.stream()
+                .map(method -> new Arguments(method.parameters()))
+                .toList();
         var order = new Words();
         while (json.nextToken() == JsonToken.START_ARRAY) {
             expect(json, JsonToken.VALUE_STRING);
@@ -90,8 +89,7 @@ public final class InputEncoder {
         private int calls;
 
         Arguments(List<Parameter> parameters) {
-            columns =
-                    parameters.stream().map(each -> Column.of(each.type())).toArray(Column[]::new);
+            columns = parameters.stream().map(each -> Column.of(each.type())).toArray(Column[]::new);
         }
 
         /// Reads those of one call, and the closing bracket.

@@ -38,12 +38,11 @@ final class NodeAnswers {
         int[] firstLinks = new int[table.size()];
         int at = 0;
         for (int node = 0; node < table.size(); node++) {
-            int count =
-                    switch (table.kind()) {
-                        case LIST_NODE -> 1;
-                        case TREE_NODE, RANDOM_NODE -> 2;
-                        case GRAPH_NODE -> at < links.size() ? links.get(at++) : -1;
-                    };
+            int count = switch (table.kind()) {
+                case LIST_NODE -> 1;
+                case TREE_NODE, RANDOM_NODE -> 2;
+                case GRAPH_NODE -> at < links.size() ? links.get(at++) : -1;
+            };
             if (count < 0 || count > links.size() - at) {
                 throw WrongShapeException.malformed();
             }
@@ -88,22 +87,22 @@ final class NodeAnswers {
         }
         out.append(']');
         if (chain.repeated() >= 0) {
-            out.append(",\"cycle\":").append(chain.positions()[chain.repeated()]).append('}');
+            out.append(",\"cycle\":")
+                    .append(chain.positions()[chain.repeated()])
+                    .append('}');
         }
     }
 
     private void randomList() throws WrongShapeException {
         Chain chain = chain();
         if (chain.repeated() >= 0) {
-            throw new WrongShapeException(
-                    "the list never ends: it comes back to " + named(chain.repeated()));
+            throw new WrongShapeException("the list never ends: it comes back to " + named(chain.repeated()));
         }
         for (int i = 0; i < chain.nodes().size(); i++) {
             int node = chain.nodes().get(i);
             int random = link(node, 1);
             if (random >= 0 && chain.positions()[random] < 0) {
-                throw new WrongShapeException(
-                        "the random link of " + named(node) + " leads out of the list");
+                throw new WrongShapeException("the random link of " + named(node) + " leads out of the list");
             }
             out.append(i == 0 ? "[[" : ",[").append(table.value(node)).append(',');
             out.append(random < 0 ? "null" : chain.positions()[random]).append(']');
@@ -126,9 +125,7 @@ final class NodeAnswers {
                 }
                 if (seen.get(child)) {
                     throw new WrongShapeException(
-                            "the answer is no tree: "
-                                    + named(child)
-                                    + " can be reached in two ways");
+                            "the answer is no tree: " + named(child) + " can be reached in two ways");
                 }
                 seen.set(child);
                 queue.add(child);
@@ -146,8 +143,7 @@ final class NodeAnswers {
             long value = table.value(node);
             if (value >= 0 && value < byValue.length) {
                 if (byValue[(int) value] >= 0) {
-                    throw new WrongShapeException(
-                            "the graph has two nodes with the value " + value);
+                    throw new WrongShapeException("the graph has two nodes with the value " + value);
                 }
                 byValue[(int) value] = node;
             }

@@ -42,9 +42,7 @@ final class Words {
     void addBytes(byte[] bytes) {
         int count = Math.ceilDiv(bytes.length, Integer.BYTES);
         reserve(count);
-        littleEndian(Arrays.copyOf(bytes, count * Integer.BYTES))
-                .asIntBuffer()
-                .get(words, size, count);
+        littleEndian(Arrays.copyOf(bytes, count * Integer.BYTES)).asIntBuffer().get(words, size, count);
         size += count;
     }
 

@@ -18,10 +18,8 @@ class GoDeclarationsTest {
 
     @Test
     void typesOfParametersAreReadAsGoGroupsThem() {
-        assertThat(only("func f(a, b int, c []string) {}").parameters())
-                .containsExactly("int", "int", "[]string");
-        assertThat(only("func f(int, map[string]int) {}").parameters())
-                .containsExactly("int", "map[string]int");
+        assertThat(only("func f(a, b int, c []string) {}").parameters()).containsExactly("int", "int", "[]string");
+        assertThat(only("func f(int, map[string]int) {}").parameters()).containsExactly("int", "map[string]int");
         assertThat(only("func f(g func(a, b int) int,\n\tc ...chan int,\n) {}").parameters())
                 .containsExactly("func(a,b int)int", "...chan int");
         assertThat(only("func f() {}").parameters()).isEmpty();
@@ -45,9 +43,7 @@ class GoDeclarationsTest {
 
     @Test
     void whatStandsWithinABlockIsNotDeclared() {
-        var declared =
-                new GoDeclarations(
-                        """
+        var declared = new GoDeclarations("""
                         package p; type A int
                         type (
                             B struct { C int }

@@ -11,14 +11,9 @@ class GoMisfitsTest {
 
     @Test
     void theConstructorIsRenamedWithItsType() {
-        var asked =
-                new Signature.ClassOf(
-                        "HitCounter",
-                        Signature.parseParameters(""),
-                        List.of(Method.parse("hits() -> int")));
-        var declared =
-                new GoDeclarations(
-                        """
+        var asked = new Signature.ClassOf(
+                "HitCounter", Signature.parseParameters(""), List.of(Method.parse("hits() -> int")));
+        var declared = new GoDeclarations("""
                         package main
 
                         type Counter struct{ n int }

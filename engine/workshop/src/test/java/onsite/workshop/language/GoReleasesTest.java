@@ -11,13 +11,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class GoReleasesTest {
-    @TempDir Path machine;
+    @TempDir
+    Path machine;
 
     private GoRelease release(String version) throws IOException {
         Path root = Files.createDirectories(machine.resolve(version));
         Files.createDirectories(root.resolve("pkg/tool/linux_amd64"));
         Files.createDirectories(root.resolve("bin"));
-        assertThat(Files.createFile(root.resolve("bin/go")).toFile().setExecutable(true)).isTrue();
+        assertThat(Files.createFile(root.resolve("bin/go")).toFile().setExecutable(true))
+                .isTrue();
         return GoRelease.read(root, version).orElseThrow();
     }
 
@@ -43,7 +45,8 @@ class GoReleasesTest {
     @Test
     void whatIsTooOldOrIncompleteIsNotTaken() throws IOException {
         GoRelease old = release("go1.18.10");
-        GoRelease incomplete = GoRelease.read(machine.resolve("nowhere"), "go1.26.8").orElseThrow();
+        GoRelease incomplete =
+                GoRelease.read(machine.resolve("nowhere"), "go1.26.8").orElseThrow();
 
         assertThat(GoReleases.newest(List.of(old, incomplete))).isEmpty();
         assertThat(GoRelease.read(machine, "")).isEmpty();
@@ -65,8 +68,7 @@ class GoReleasesTest {
     void whatWasFoundBesidesAndWhatIsLackingIsSaid() throws IOException {
         GoRelease debian = release("go1.19.8");
         GoRelease older = release("go1.18.1");
-        var releases =
-                new GoReleases(List.of(older, debian), Optional.empty(), Optional.of(debian));
+        var releases = new GoReleases(List.of(older, debian), Optional.empty(), Optional.of(debian));
 
         assertThat(releases.toolchain().version()).contains("1.19.8");
         assertThat(releases.toolchain().remarks())

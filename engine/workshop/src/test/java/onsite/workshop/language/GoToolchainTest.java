@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class GoToolchainTest {
-    @TempDir private Path cache;
+    @TempDir
+    private Path cache;
 
     @Test
     void gosOwnCacheIsDeletedOnceTheLibraryIsCompiled() throws Exception {

@@ -13,11 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HarnessJarTest {
-    @TempDir private Path cache;
+    @TempDir
+    private Path cache;
 
     @Test
     void holdsTheWorkersAndWhatTheyNeed() throws IOException {
-        try (var jar = new JarFile(HarnessJar.prepare(cache).resolve("harness.jar").toFile())) {
+        try (var jar =
+                new JarFile(HarnessJar.prepare(cache).resolve("harness.jar").toFile())) {
             assertThat(jar.getEntry("onsite/harness/RunWorker.class")).isNotNull();
             assertThat(jar.getEntry("onsite/exercise/Signature.class")).isNotNull();
         }

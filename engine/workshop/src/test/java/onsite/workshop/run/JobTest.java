@@ -36,8 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JobTest {
     private static final long MEMORY_BYTES = 128L << 20;
 
-    private static final String PRICES =
-            """
+    private static final String PRICES = """
             import os, sys
             from http.server import BaseHTTPRequestHandler, HTTPServer
 
@@ -55,8 +54,7 @@ class JobTest {
             """;
 
     /// Answers each line of its input.
-    private static final String ORDERS =
-            """
+    private static final String ORDERS = """
             import java.net.*;
             import java.net.http.*;
             import java.util.Scanner;
@@ -80,20 +78,20 @@ class JobTest {
             }
             """;
 
-    @TempDir private static Path cache;
+    @TempDir
+    private static Path cache;
+
     private static Workshop workshop;
     private static Workplace place;
 
-    @TempDir private Path shared;
+    @TempDir
+    private Path shared;
 
     @BeforeAll
     static void open() throws Exception {
         Path toolchains = Path.of(System.getProperty("onsite.toolchains", cache.toString()));
-        workshop =
-                Workshop.open(
-                        WorkshopSettings.in(cache)
-                                .withToolchains(toolchains)
-                                .forOneIn(Language.JAVA));
+        workshop = Workshop.open(
+                WorkshopSettings.in(cache).withToolchains(toolchains).forOneIn(Language.JAVA));
         place = workshop.enter(Progress.NONE);
         assumeTrue(place.sandbox().isolates(), "needs bubblewrap");
     }
@@ -104,14 +102,12 @@ class JobTest {
         workshop.close();
     }
 
-    private static StandardProgram program(Language language, String name, String source)
-            throws Exception {
+    private static StandardProgram program(Language language, String name, String source) throws Exception {
         assumeTrue(workshop.toolchain(language).isPresent(), language.label() + " isn't installed");
         return switch (place.languages()
                 .of(language)
                 .build(new TreeMap<>(Map.of(name, source)), Optional.empty(), MEMORY_BYTES)) {
-            case Compilation.Rejected(var messages) ->
-                    throw new AssertionError(messages.toString());
+            case Compilation.Rejected(var messages) -> throw new AssertionError(messages.toString());
             case Compilation.Done(StandardProgram program) -> program;
         };
     }
@@ -122,8 +118,7 @@ class JobTest {
                 List.of(arguments),
                 List.of(),
                 Optional.empty(),
-                new Allowance(
-                        Duration.ofSeconds(30), Duration.ofMinutes(2), MEMORY_BYTES, 1 << 20, 64));
+                new Allowance(Duration.ofSeconds(30), Duration.ofMinutes(2), MEMORY_BYTES, 1 << 20, 64));
     }
 
     private static BufferedReader output(RunningProgram program) {
@@ -131,8 +126,7 @@ class JobTest {
     }
 
     /// Asks the orders server to call somebody.
-    private static String called(RunningProgram orders, BufferedReader answers, String address)
-            throws IOException {
+    private static String called(RunningProgram orders, BufferedReader answers, String address) throws IOException {
         orders.input().write((address + "\n").getBytes(StandardCharsets.UTF_8));
         orders.input().flush();
         return answers.readLine();
@@ -155,8 +149,7 @@ class JobTest {
             assertThat(called(caller, answers, "localhost 8081")).isEqualTo("42");
             assertThat(called(caller, answers, "localhost " + host.getLocalPort()))
                     .isEqualTo("ConnectException");
-            assertThat(called(stranger, output(stranger), "localhost 8081"))
-                    .isEqualTo("ConnectException");
+            assertThat(called(stranger, output(stranger), "localhost 8081")).isEqualTo("ConnectException");
 
             first.kill();
             assertThat(first.await().exit().killed()).isTrue();
@@ -174,8 +167,7 @@ class JobTest {
                 Job alone = place.runner().job()) {
             RunningProgram caller = alone.start(launch(orders));
 
-            assertThat(called(caller, output(caller), "127.0.0.1 8081"))
-                    .isEqualTo("SocketException");
+            assertThat(called(caller, output(caller), "127.0.0.1 8081")).isEqualTo("SocketException");
         }
     }
 }

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BubblewrapTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final List<String> complaints = new ArrayList<>();
 
     /// The installed bubblewrap, which claims a version and refuses `--size`, as those before 0.7
@@ -21,24 +23,17 @@ class BubblewrapTest {
     private Optional<Bubblewrap> openOld(String version) throws IOException {
         Optional<Path> installed = Programs.find("bwrap");
         assumeTrue(installed.isPresent(), "needs bubblewrap");
-        Path program =
-                Files.writeString(
-                        folder.resolve("bwrap"),
-                        """
+        Path program = Files.writeString(folder.resolve("bwrap"), """
                         #!/bin/sh
                         case " $* " in
                             *' --version '*) echo bubblewrap %s; exit ;;
                             *' --size '*) echo 'bwrap: Unknown option --size' >&2; exit 1 ;;
                         esac
                         exec %s "$@"
-                        """
-                                .formatted(version, installed.orElseThrow()));
+                        """.formatted(version, installed.orElseThrow()));
         assertThat(program.toFile().setExecutable(true)).isTrue();
         return Bubblewrap.open(
-                BubblewrapRelease.of(program).orElseThrow(),
-                folder,
-                new SharedLibraries(folder),
-                complaints);
+                BubblewrapRelease.of(program).orElseThrow(), folder, new SharedLibraries(folder), complaints);
     }
 
     @Test
@@ -52,15 +47,13 @@ class BubblewrapTest {
     void aVersionThatIsTooOldIsNamed() throws IOException {
         assertThat(openOld("0.4.1")).isEmpty();
         assertThat(complaints)
-                .containsExactly(
-                        "bubblewrap 0.4 is too old: install 0.5 or newer, and put it on your PATH");
+                .containsExactly("bubblewrap 0.4 is too old: install 0.5 or newer, and put it on your PATH");
     }
 
     @Test
     void aRefusalIsQuoted() throws IOException {
         assertThat(openOld("0.10.0")).isEmpty();
-        assertThat(complaints.getLast())
-                .startsWith("bubblewrap 0.10 doesn't work here: bwrap: Unknown option --size");
+        assertThat(complaints.getLast()).startsWith("bubblewrap 0.10 doesn't work here: bwrap: Unknown option --size");
     }
 
     @Test

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BuildFolderTest {
-    @TempDir private Path cache;
+    @TempDir
+    private Path cache;
 
     /// Builds something, and doesn't get to delete it.
     static final class Judge {
@@ -18,24 +19,22 @@ class BuildFolderTest {
 
         public static void main(String[] words) throws IOException {
             Path folder = BuildFolder.open(Path.of(words[0]));
-            Files.writeString(
-                    Files.createDirectory(folder.resolve(words[1])).resolve("program"), "");
+            Files.writeString(Files.createDirectory(folder.resolve(words[1])).resolve("program"), "");
             System.out.println("built");
             System.in.read();
         }
     }
 
     private Process judge(String build) throws IOException {
-        Process judge =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Judge.class.getName(),
-                                cache.toString(),
-                                build)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        Process judge = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Judge.class.getName(),
+                        cache.toString(),
+                        build)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         BufferedReader out = judge.inputReader();
         assertThat(out.readLine()).isEqualTo("built");
         return judge;

@@ -10,7 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CacheFileTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private int made;
 
     private void make() throws IOException {
@@ -40,11 +42,10 @@ class CacheFileTest {
     })
     void aSpoiledFileIsMadeAgainOnce(String accident, int times) throws Exception {
         make();
-        assertThat(
-                        new ProcessBuilder("sh", "-c", accident)
-                                .directory(folder.toFile())
-                                .start()
-                                .waitFor())
+        assertThat(new ProcessBuilder("sh", "-c", accident)
+                        .directory(folder.toFile())
+                        .start()
+                        .waitFor())
                 .isZero();
         make();
         make();

@@ -53,9 +53,7 @@ class RlimitsOnlyTest {
 
     @Test
     void countsWhatAGrandchildUsesAndRemembersItAfterItsEnd() throws Exception {
-        Process process =
-                nested(
-                        """
+        Process process = nested("""
                         echo; read x
                         text=0123456789abcdef; i=0
                         while [ $i -lt 20 ]; do text=$text$text; i=$((i + 1)); done

@@ -23,16 +23,15 @@ class SandboxedProcessTest {
         Path shell = Path.of("/bin/sh");
         var mounts = new ArrayList<>(libraries.mounts(List.of(shell)));
         mounts.add(Confinement.Mount.same(shell));
-        var confinement =
-                new Confinement(
-                        List.of("/bin/sh", "-c", "echo ready; read line; echo $line"),
-                        mounts,
-                        Optional.empty(),
-                        Map.of(),
-                        64L << 20,
-                        16,
-                        0,
-                        0);
+        var confinement = new Confinement(
+                List.of("/bin/sh", "-c", "echo ready; read line; echo $line"),
+                mounts,
+                Optional.empty(),
+                Map.of(),
+                64L << 20,
+                16,
+                0,
+                0);
         try (Sandbox sandbox = Sandboxes.open(folder, libraries, new ArrayList<>())) {
             assumeTrue(sandbox.isolates(), "needs bubblewrap");
             try (SandboxedProcess process = sandbox.start(confinement)) {
@@ -54,10 +53,9 @@ class SandboxedProcessTest {
     @Tag("slow")
     @Tag("root")
     void whoIsLeftInTheGroupEndsWithItsLeader() throws Exception {
-        Optional<ResourceGroups> groups =
-                CgroupV1.open()
-                        .map(ResourceGroups.class::cast)
-                        .or(() -> CgroupV2.open().map(ResourceGroups.class::cast));
+        Optional<ResourceGroups> groups = CgroupV1.open()
+                .map(ResourceGroups.class::cast)
+                .or(() -> CgroupV2.open().map(ResourceGroups.class::cast));
         assumeTrue(groups.isPresent(), "needs control groups that can be written");
         try (ResourceGroups opened = groups.get()) {
             ResourceGroup group = opened.create(64L << 20, 16);

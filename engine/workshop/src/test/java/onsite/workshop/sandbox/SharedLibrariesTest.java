@@ -10,7 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SharedLibrariesTest {
     private static final List<Path> PROGRAMS = List.of(Path.of("/bin/sh"));
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /// A server that people stop while it starts interrupts `ldd`.
     @Test

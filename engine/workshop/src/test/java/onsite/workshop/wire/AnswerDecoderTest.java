@@ -16,34 +16,25 @@ class AnswerDecoderTest {
 
     @Test
     void aTableThatWouldFillTheHeapHasTheWrongShape() {
-        var decoder =
-                new AnswerDecoder(
-                        new Signature.Function(
-                                Signature.Method.parse("f() -> GraphNode"),
-                                new Signature.Answer.Returned()));
+        var decoder = new AnswerDecoder(
+                new Signature.Function(Signature.Method.parse("f() -> GraphNode"), new Signature.Answer.Returned()));
         String payload = "{\"GraphNode\":[0],\"links\":[5000000" + ",0".repeat(5_000_000) + "]}";
 
-        assertThatThrownBy(() -> decoder.decode("[]", payload))
-                .hasMessageContaining("far more nodes");
+        assertThatThrownBy(() -> decoder.decode("[]", payload)).hasMessageContaining("far more nodes");
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     f(a: int) -> ListNode | return | [0] | {"ListNode":[1,2],"links":[1,0],"given":[]}
                     f(a: int) -> TreeNode[] | return | [0] | [[],{"TreeNode":[1,2],"links":[-1,1,-1,-1]}]
                     f(a: int) -> GraphNode | return | [0] | {"GraphNode":[0,1],"links":[2,1,0,1,0]}
                     f(a: string[]) -> int | a[:return] | [[]] | [2,["a","b,c","]"]]
                     f(a: RandomNode) -> RandomNode | copy of a | [[[7,0]]] | [{"RandomNode":[7],"links":[-1,0],"given":[]},{"RandomNode":[7],"links":[-1,0],"given":[0]}]
                     """)
-    void aDamagedAnswerIsDecodedOrHasTheWrongShape(
-            String method, String answer, String input, String payload) throws WrongShapeException {
-        var decoder =
-                new AnswerDecoder(
-                        new Signature.Function(
-                                Signature.Method.parse(method), Signature.Answer.parse(answer)));
+    void aDamagedAnswerIsDecodedOrHasTheWrongShape(String method, String answer, String input, String payload)
+            throws WrongShapeException {
+        var decoder = new AnswerDecoder(
+                new Signature.Function(Signature.Method.parse(method), Signature.Answer.parse(answer)));
         assertThat(decoder.decode(input, payload)).isNotEqualTo(payload);
         var random = new Random(1);
         for (int i = 0; i < 3_000; i++) {

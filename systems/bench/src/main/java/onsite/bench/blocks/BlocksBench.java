@@ -34,18 +34,17 @@ public final class BlocksBench {
     }
 
     private static Collection<RunResult> run(String chosen) throws RunnerException {
-        var options =
-                new OptionsBuilder()
-                        .include(BlocksBench.class.getPackageName() + ".*" + chosen)
-                        .mode(Mode.AverageTime)
-                        .timeUnit(TimeUnit.NANOSECONDS)
-                        .forks(FORKS)
-                        .warmupIterations(WARM_UPS)
-                        .warmupTime(TimeValue.milliseconds(700))
-                        .measurementIterations(MEASUREMENTS)
-                        .measurementTime(TimeValue.milliseconds(500))
-                        .shouldFailOnError(true)
-                        .build();
+        var options = new OptionsBuilder()
+                .include(BlocksBench.class.getPackageName() + ".*" + chosen)
+                .mode(Mode.AverageTime)
+                .timeUnit(TimeUnit.NANOSECONDS)
+                .forks(FORKS)
+                .warmupIterations(WARM_UPS)
+                .warmupTime(TimeValue.milliseconds(700))
+                .measurementIterations(MEASUREMENTS)
+                .measurementTime(TimeValue.milliseconds(500))
+                .shouldFailOnError(true)
+                .build();
         return new Runner(options).run();
     }
 
@@ -53,8 +52,7 @@ public final class BlocksBench {
         return """
         | block | what | time |
         |---|---|--:|
-        """
-                + results.stream().map(BlocksBench::row).collect(Collectors.joining("\n"));
+        """ + results.stream().map(BlocksBench::row).collect(Collectors.joining("\n"));
     }
 
     private static String row(RunResult result) {

@@ -11,7 +11,8 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Benchmark)
 public class ConsistentHashingBenchmark {
     private final Ring ring = new Ring(IntStream.range(0, 10).boxed().toList());
-    private final List<String> keys = IntStream.range(0, 1_024).mapToObj(i -> "user:" + i).toList();
+    private final List<String> keys =
+            IntStream.range(0, 1_024).mapToObj(i -> "user:" + i).toList();
     private int next;
 
     @Benchmark

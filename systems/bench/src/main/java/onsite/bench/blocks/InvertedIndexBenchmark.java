@@ -29,10 +29,7 @@ public class InvertedIndexBenchmark {
     @Benchmark
     public InvertedIndex.Matches searchForTwoWords() {
         var words = nextText().subList(1, 3);
-        return index.search(
-                new Query(List.of(words.subList(0, 1), words.subList(1, 2))),
-                index.statistics(words),
-                10);
+        return index.search(new Query(List.of(words.subList(0, 1), words.subList(1, 2))), index.statistics(words), 10);
     }
 
     @Benchmark

@@ -30,23 +30,20 @@ public class RateLimiterBenchmark {
 
     private Bucket bucket() {
         return Bucket.builder()
-                .addLimit(bandwidth ->
-                        bandwidth
-                                .capacity(LIMIT.requests())
-                                .refillGreedy(
-                                        LIMIT.requests(), Duration.ofMillis(LIMIT.periodMillis())))
-                .withCustomTimePrecision(
-                        new TimeMeter() {
-                            @Override
-                            public long currentTimeNanos() {
-                                return now * 1_000_000;
-                            }
+                .addLimit(bandwidth -> bandwidth
+                        .capacity(LIMIT.requests())
+                        .refillGreedy(LIMIT.requests(), Duration.ofMillis(LIMIT.periodMillis())))
+                .withCustomTimePrecision(new TimeMeter() {
+                    @Override
+                    public long currentTimeNanos() {
+                        return now * 1_000_000;
+                    }
 
-                            @Override
-                            public boolean isWallClockBased() {
-                                return true;
-                            }
-                        })
+                    @Override
+                    public boolean isWallClockBased() {
+                        return true;
+                    }
+                })
                 .build();
     }
 
@@ -78,14 +75,12 @@ public class RateLimiterBenchmark {
 
     private Object decide(Limiter limiter) {
         now++;
-        return states.compute(
-                CLIENT,
-                (_, state) -> {
-                    var decision = limiter.decide(state == null ? List.of() : state, now);
-                    if (!decision.allowed()) {
-                        throw new IllegalStateException("only allowed requests count");
-                    }
-                    return decision.state();
-                });
+        return states.compute(CLIENT, (_, state) -> {
+            var decision = limiter.decide(state == null ? List.of() : state, now);
+            if (!decision.allowed()) {
+                throw new IllegalStateException("only allowed requests count");
+            }
+            return decision.state();
+        });
     }
 }

@@ -38,12 +38,10 @@ public class SpatialIndexBenchmark {
                 NEAREST,
                 Geohash.SMALL,
                 Function.identity(),
-                ranges ->
-                        ranges.stream()
-                                .map(range ->
-                                        drivers.subMap(range.first(), true, range.last(), true))
-                                .flatMap(square -> square.values().stream())
-                                .toList());
+                ranges -> ranges.stream()
+                        .map(range -> drivers.subMap(range.first(), true, range.last(), true))
+                        .flatMap(square -> square.values().stream())
+                        .toList());
     }
 
     @Benchmark

@@ -16,14 +16,12 @@ final class CacheWrites implements Writes {
     private int written;
 
     CacheWrites(List<Integer> ports) {
-        client.setOptions(
-                ClientOptions.builder()
-                        .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
-                        .build());
-        nodes =
-                ports.stream()
-                        .map(port -> client.connect(RedisURI.create("127.0.0.1", port)).sync())
-                        .toList();
+        client.setOptions(ClientOptions.builder()
+                .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
+                .build());
+        nodes = ports.stream()
+                .map(port -> client.connect(RedisURI.create("127.0.0.1", port)).sync())
+                .toList();
     }
 
     @Override

@@ -36,16 +36,7 @@ final class ChatWrites implements Writes {
     @Override
     public String write() throws IOException, InterruptedException {
         String id = String.valueOf(written++);
-        send(
-                Map.of(
-                        "type",
-                        "send",
-                        "conversation",
-                        conversation,
-                        "clientId",
-                        id,
-                        "text",
-                        "Hello!"));
+        send(Map.of("type", "send", "conversation", conversation, "clientId", id, "text", "Hello!"));
         JsonNode frame = nextFrame();
         while (!frame.path("type").asText().equals("accepted")
                 || !frame.path("clientId").asText().equals(id)) {
@@ -76,9 +67,8 @@ final class ChatWrites implements Writes {
 
     private void send(Map<String, ?> frame) throws IOException {
         try {
-            WebSocket open =
-                    socket.orElseGet(() ->
-                            http.newWebSocketBuilder().buildAsync(address, new Inbox()).join());
+            WebSocket open = socket.orElseGet(() ->
+                    http.newWebSocketBuilder().buildAsync(address, new Inbox()).join());
             socket = Optional.of(open);
             open.sendText(Http.JSON.writeValueAsString(frame), true).join();
         } catch (CompletionException e) {
@@ -115,8 +105,7 @@ final class ChatWrites implements Writes {
         private final StringBuilder text = new StringBuilder();
 
         @Override
-        public @Nullable CompletionStage<?> onText(
-                WebSocket from, CharSequence part, boolean last) {
+        public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
             text.append(part);
             if (last) {
                 try {

@@ -27,14 +27,12 @@ final class Http {
     }
 
     /// @throws IOException if the request didn't succeed
-    JsonNode json(String method, String path, Object body)
-            throws IOException, InterruptedException {
+    JsonNode json(String method, String path, Object body) throws IOException, InterruptedException {
         return JSON.readTree(send(method, path, JSON.writeValueAsBytes(body)).body());
     }
 
     /// @throws IOException if the request didn't succeed
-    HttpResponse<byte[]> send(String method, String path, byte[] body)
-            throws IOException, InterruptedException {
+    HttpResponse<byte[]> send(String method, String path, byte[] body) throws IOException, InterruptedException {
         var response = exchange(method, path, body);
         if (response.statusCode() >= 300) {
             throw new IOException(method + " " + path + ": HTTP " + response.statusCode());
@@ -48,11 +46,10 @@ final class Http {
 
     private HttpResponse<byte[]> exchange(String method, String path, byte[] body)
             throws IOException, InterruptedException {
-        var request =
-                HttpRequest.newBuilder(address.resolve(path))
-                        .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
-                        .timeout(Duration.ofSeconds(10))
-                        .build();
+        var request = HttpRequest.newBuilder(address.resolve(path))
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
+                .timeout(Duration.ofSeconds(10))
+                .build();
         return client.send(request, HttpResponse.BodyHandlers.ofByteArray());
     }
 }

@@ -27,16 +27,14 @@ final class LucenePeer {
 
     LucenePeer() throws IOException {
         var documents = JavaComments.read(DOCUMENTS);
-        texts =
-                documents.stream()
-                        .map(each -> new Text(each.id(), words(each.title() + "\n" + each.text())))
-                        .toList();
+        texts = documents.stream()
+                .map(each -> new Text(each.id(), words(each.title() + "\n" + each.text())))
+                .toList();
         var random = new SplittableRandom(1);
-        queries =
-                IntStream.range(0, QUERIES)
-                        .mapToObj(_ -> documents.get(random.nextInt(documents.size())).text())
-                        .map(text -> query(Words.of(text), random))
-                        .toList();
+        queries = IntStream.range(0, QUERIES)
+                .mapToObj(_ -> documents.get(random.nextInt(documents.size())).text())
+                .map(text -> query(Words.of(text), random))
+                .toList();
     }
 
     private static String words(String text) {
@@ -90,8 +88,7 @@ final class LucenePeer {
             | documents indexed a second | %s | %s |
             | searches a second | %s | %s |
             | results in the top ten that are also Lucene's | %.0f%% | |\
-            """
-                    .formatted(
+            """.formatted(
                             Report.rounded(ourIndexing),
                             Report.rounded(theirIndexing),
                             Report.rounded(ourSpeed),

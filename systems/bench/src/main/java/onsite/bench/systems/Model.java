@@ -35,8 +35,7 @@ record Model(List<Kind> kinds, int cores) {
                 throws InterruptedException {
             var few = Steady.measure(traffic, Math.max(1, perSecond / 4), seconds);
             var more = Steady.measure(traffic, perSecond, seconds);
-            double cpuSeconds =
-                    (more.busyCores() - few.busyCores()) / (more.throughput() - few.throughput());
+            double cpuSeconds = (more.busyCores() - few.busyCores()) / (more.throughput() - few.throughput());
             return new Kind(name, share, 1000 * cpuSeconds, more.millis(50), more.millis(99));
         }
 
@@ -54,9 +53,7 @@ record Model(List<Kind> kinds, int cores) {
                     median * Math.exp(sigma * sigma / 2),
                     sigma,
                     turns(busy),
-                    parallel < TURN_MILLIS
-                            ? ""
-                            : ", {to: cores, times: " + turns(parallel) + ", wait: false}");
+                    parallel < TURN_MILLIS ? "" : ", {to: cores, times: " + turns(parallel) + ", wait: false}");
         }
 
         private static long turns(double millis) {
@@ -75,17 +72,13 @@ record Model(List<Kind> kinds, int cores) {
     /// The same kinds of request with as much processor time as keeps all cores busy at full speed.
     /// A busy server wakes up less often than one with little to do, so it needs less per request.
     Model calibrated(double fullSpeed) {
-        double measured = kinds.stream().mapToDouble(kind -> kind.share * kind.cpuMillis).sum();
+        double measured =
+                kinds.stream().mapToDouble(kind -> kind.share * kind.cpuMillis).sum();
         double factor = 1000 * cores / fullSpeed / measured;
         return new Model(
                 kinds.stream()
-                        .map(kind ->
-                                new Kind(
-                                        kind.name,
-                                        kind.share,
-                                        factor * kind.cpuMillis,
-                                        kind.p50Millis,
-                                        kind.p99Millis))
+                        .map(kind -> new Kind(
+                                kind.name, kind.share, factor * kind.cpuMillis, kind.p50Millis, kind.p99Millis))
                         .toList(),
                 cores);
     }

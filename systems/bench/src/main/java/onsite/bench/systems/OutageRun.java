@@ -53,35 +53,30 @@ final class OutageRun implements AutoCloseable {
         system = RunningSystem.start(guide, launch);
         traffic = system.traffic();
         List<Integer> ports = system.clientPorts();
-        writes =
-                switch (slug) {
-                    case "rate-limiter" -> Optional.empty(); // it stores nothing for its clients
-                    case "video-streaming" -> Optional.of(new VideoWrites(ports.getFirst()));
-                    default -> Optional.of(Writes.of(slug, ports));
-                };
+        writes = switch (slug) {
+            case "rate-limiter" -> Optional.empty(); // it stores nothing for its clients
+            case "video-streaming" -> Optional.of(new VideoWrites(ports.getFirst()));
+            default -> Optional.of(Writes.of(slug, ports));
+        };
     }
 
     void begin() {
         // A chat's typical client is a phone. It keeps a message and resends it until it arrives.
         repeat(PAUSE, !guide.slug().equals("chat"), () -> traffic.request(false));
         writes.ifPresent(writer ->
-                repeat(
-                        writer instanceof VideoWrites ? UPLOAD_PAUSE : PAUSE,
-                        true,
-                        () -> receipts.add(writer.write())));
+                repeat(writer instanceof VideoWrites ? UPLOAD_PAUSE : PAUSE, true, () -> receipts.add(writer.write())));
     }
 
     private void repeat(Duration pause, boolean answered, Request request) {
-        Runnable once =
-                () -> {
-                    long sent = System.nanoTime();
-                    try {
-                        request.send();
-                        calls.add(new Call(sent, System.nanoTime(), true, answered));
-                    } catch (Exception e) {
-                        calls.add(new Call(sent, System.nanoTime(), false, answered));
-                    }
-                };
+        Runnable once = () -> {
+            long sent = System.nanoTime();
+            try {
+                request.send();
+                calls.add(new Call(sent, System.nanoTime(), true, answered));
+            } catch (Exception e) {
+                calls.add(new Call(sent, System.nanoTime(), false, answered));
+            }
+        };
         var _ = clients.scheduleWithFixedDelay(once, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -94,12 +89,11 @@ final class OutageRun implements AutoCloseable {
     /// @param back when it accepted connections again
     String cells(long stopped, long back) throws Exception {
         var since = calls.stream().filter(call -> call.ended > stopped).toList();
-        long slowest =
-                since.stream()
-                        .filter(Call::answered)
-                        .mapToLong(call -> call.ended - call.sent)
-                        .max()
-                        .orElseThrow();
+        long slowest = since.stream()
+                .filter(Call::answered)
+                .mapToLong(call -> call.ended - call.sent)
+                .max()
+                .orElseThrow();
         return "%s | %,d of %,d | %s ms | %s | %s"
                 .formatted(
                         guide.name(),
@@ -109,14 +103,15 @@ final class OutageRun implements AutoCloseable {
                         normalAgain(since, back),
                         writes.isEmpty()
                                 ? "–"
-                                : "%,d of %,d"
-                                        .formatted(writes.get().lost(receipts), receipts.size()));
+                                : "%,d of %,d".formatted(writes.get().lost(receipts), receipts.size()));
     }
 
     /// How long after the engine's return the last request failed.
     static String normalAgain(List<Call> calls, long back) {
-        var lastFailure =
-                calls.stream().filter(call -> !call.succeeded).mapToLong(Call::ended).max();
+        var lastFailure = calls.stream()
+                .filter(call -> !call.succeeded)
+                .mapToLong(Call::ended)
+                .max();
         if (lastFailure.isEmpty()) {
             return "never failed";
         }

@@ -22,19 +22,13 @@ public final class OutagesBench {
     private static final int SECONDS = 60;
 
     /// The search engine uses none of them.
-    private static final Map<Engine, List<String>> USERS =
-            Map.of(
-                    Engine.POSTGRESQL,
-                    List.of(
-                            "url-shortener",
-                            "news-feed",
-                            "chat",
-                            "video-streaming",
-                            "ride-sharing"),
-                    Engine.REDIS,
-                    List.of("chat", "distributed-cache", "rate-limiter"),
-                    Engine.RABBITMQ,
-                    List.of("video-streaming"));
+    private static final Map<Engine, List<String>> USERS = Map.of(
+            Engine.POSTGRESQL,
+            List.of("url-shortener", "news-feed", "chat", "video-streaming", "ride-sharing"),
+            Engine.REDIS,
+            List.of("chat", "distributed-cache", "rate-limiter"),
+            Engine.RABBITMQ,
+            List.of("video-streaming"));
 
     private final Path log;
     private final Duration down;
@@ -57,8 +51,7 @@ public final class OutagesBench {
             } else if (word.matches("postgresql|redis|rabbitmq")) {
                 chosen = List.of(Engine.valueOf(word.toUpperCase(Locale.ROOT)));
             } else {
-                System.err.println(
-                        word + " is neither postgresql, redis, rabbitmq nor a number of seconds.");
+                System.err.println(word + " is neither postgresql, redis, rabbitmq nor a number of seconds.");
                 System.exit(2);
             }
         }
@@ -126,12 +119,11 @@ public final class OutagesBench {
         long back = System.nanoTime();
         Thread.sleep(AFTER);
         systems.forEach(OutageRun::end);
-        logged.add(
-                "| %s | %d | %,d |"
-                        .formatted(
-                                title,
-                                systems.size() * OutageRun.SERVERS,
-                                Files.readAllLines(log).size() - linesBefore));
+        logged.add("| %s | %d | %,d |"
+                .formatted(
+                        title,
+                        systems.size() * OutageRun.SERVERS,
+                        Files.readAllLines(log).size() - linesBefore));
         for (OutageRun system : systems) {
             rows.add("| " + title + " | " + system.cells(stopped, back) + " |");
         }
@@ -146,7 +138,6 @@ public final class OutagesBench {
         | stopped | servers | lines logged |
         |---|--:|--:|
         %s\
-        """
-                .formatted(String.join("\n", rows), String.join("\n", logged));
+        """.formatted(String.join("\n", rows), String.join("\n", logged));
     }
 }

@@ -10,13 +10,7 @@ public final class PeersBench {
     /// @param words the root of the repository. After any further word, it only prints the tables.
     public static void main(String[] words) throws Exception {
         String machine = Report.machine();
-        String report =
-                String.join(
-                        "\n\n",
-                        RedisPeer.compare(),
-                        LucenePeer.compare(),
-                        RingBalance.compare(),
-                        machine);
+        String report = String.join("\n\n", RedisPeer.compare(), LucenePeer.compare(), RingBalance.compare(), machine);
         System.out.println(report);
         if (words.length == 1) {
             Report.write(Path.of(words[0], "docs/systems.md"), "bench/peers", report);

@@ -44,19 +44,13 @@ public final class PredictionsBench {
     public static void main(String[] words) throws Exception {
         String machine = Report.machine();
         boolean trial = words.length > 1;
-        var bench =
-                new PredictionsBench(
-                        Path.of(words[0]), trial ? Integer.parseInt(words[1]) : SECONDS);
+        var bench = new PredictionsBench(Path.of(words[0]), trial ? Integer.parseInt(words[1]) : SECONDS);
         bench.compare("url-shortener");
         bench.compare("news-feed");
-        String text =
-                """
+        String text = """
                 | system | requests sent | | predicted | measured | error |
                 |---|--:|---|--:|--:|--:|
-                """
-                        + String.join("\n", bench.rows)
-                        + "\n\n"
-                        + machine;
+                """ + String.join("\n", bench.rows) + "\n\n" + machine;
         System.out.println("The designs for the middle load:\n\n" + String.join("\n", bench.files));
         System.out.println(text);
         if (!trial) {
@@ -74,13 +68,8 @@ public final class PredictionsBench {
             SystemRun.fullSpeed(traffic); // Java is still compiling
             double fullSpeed = SystemRun.fullSpeed(traffic);
             int low = (int) Math.max(1, fullSpeed * LOW_LOAD);
-            var kinds =
-                    slug.equals("news-feed")
-                            ? newsFeed(system, low)
-                            : urlShortener(system, traffic, low);
-            var model =
-                    new Model(kinds, Runtime.getRuntime().availableProcessors())
-                            .calibrated(fullSpeed);
+            var kinds = slug.equals("news-feed") ? newsFeed(system, low) : urlShortener(system, traffic, low);
+            var model = new Model(kinds, Runtime.getRuntime().availableProcessors()).calibrated(fullSpeed);
             for (double load : LOADS) {
                 int perSecond = (int) Math.max(1, fullSpeed * load);
                 String file = model.file(perSecond);
@@ -97,28 +86,24 @@ public final class PredictionsBench {
     }
 
     /// Most clicks find their link in a server's cache. Everything else needs the database.
-    private List<Model.Kind> urlShortener(RunningSystem system, Traffic traffic, int low)
-            throws Exception {
+    private List<Model.Kind> urlShortener(RunningSystem system, Traffic traffic, int low) throws Exception {
         system.tell("slow " + SLOW_MILLIS);
         var slowed = Steady.measure(traffic, low, seconds).latencies();
         system.tell("slow 0");
         // Only requests that use the database are slow now.
-        double hits =
-                (double) slowed.getCountBetweenValues(0, SLOW_MILLIS * 1_000_000L)
-                        / slowed.getTotalCount();
+        double hits = (double) slowed.getCountBetweenValues(0, SLOW_MILLIS * 1_000_000L) / slowed.getTotalCount();
 
         var links = Writes.of("url-shortener", system.clientPorts());
         Queue<String> unseen = new ConcurrentLinkedQueue<>();
         // New links, and the first click on each.
-        Traffic database =
-                _ -> {
-                    String link = unseen.poll();
-                    if (link == null) {
-                        unseen.add(links.write());
-                    } else {
-                        links.has(link);
-                    }
-                };
+        Traffic database = _ -> {
+            String link = unseen.poll();
+            if (link == null) {
+                unseen.add(links.write());
+            } else {
+                links.has(link);
+            }
+        };
         return List.of(
                 Model.Kind.measure("cached", hits, _ -> traffic.request(true), low, seconds),
                 Model.Kind.measure("database", 1 - hits, database, low, seconds));
@@ -134,15 +119,10 @@ public final class PredictionsBench {
 
     private JsonNode simulate(String file, Path folder) throws IOException, InterruptedException {
         Path design = Files.writeString(folder.resolve("design.yaml"), file);
-        var simulator =
-                new ProcessBuilder(
-                                root.resolve("onsite").toString(),
-                                "design",
-                                "simulate",
-                                "--json",
-                                design.toString())
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        var simulator = new ProcessBuilder(
+                        root.resolve("onsite").toString(), "design", "simulate", "--json", design.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         byte[] output = simulator.getInputStream().readAllBytes();
         if (simulator.waitFor() > 1) {
             throw new IOException("The simulator refused this file:\n" + file);
@@ -153,21 +133,14 @@ public final class PredictionsBench {
     private void addRows(String system, int perSecond, JsonNode predicted, Steady measured) {
         String begin = String.format(Locale.ROOT, "| %s | %,d/s | ", system, perSecond);
         JsonNode latency = predicted.get("latencySeconds");
-        rows.add(
-                begin
-                        + row(
-                                "throughput",
-                                "/s",
-                                predicted.get("throughput").asDouble(),
-                                measured.throughput()));
+        rows.add(begin + row("throughput", "/s", predicted.get("throughput").asDouble(), measured.throughput()));
         for (int percentile : List.of(50, 99)) {
-            rows.add(
-                    begin
-                            + row(
-                                    "p" + percentile,
-                                    " ms",
-                                    1000 * latency.get("p" + percentile).asDouble(),
-                                    measured.millis(percentile)));
+            rows.add(begin
+                    + row(
+                            "p" + percentile,
+                            " ms",
+                            1000 * latency.get("p" + percentile).asDouble(),
+                            measured.millis(percentile)));
         }
     }
 

@@ -27,19 +27,18 @@ final class RedisPeer {
         Path folder = Files.createTempDirectory("onsite-bench");
         int port = SystemRun.freePorts();
         // Neither saves anything to disk.
-        Process redis =
-                new ProcessBuilder(
-                                "redis-server",
-                                "--bind",
-                                "127.0.0.1",
-                                "--port",
-                                String.valueOf(port),
-                                "--save",
-                                "",
-                                "--dir",
-                                folder.toString())
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process redis = new ProcessBuilder(
+                        "redis-server",
+                        "--bind",
+                        "127.0.0.1",
+                        "--port",
+                        String.valueOf(port),
+                        "--save",
+                        "",
+                        "--dir",
+                        folder.toString())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         List<List<String>> columns = new ArrayList<>();
         try {
             while (RunningSystem.isFree(port)) {
@@ -73,8 +72,7 @@ final class RedisPeer {
         return """
         | requests a second | Redis | one node of ours | three nodes |
         |---|--:|--:|--:|
-        """
-                + String.join("\n", rows);
+        """ + String.join("\n", rows);
     }
 
     private static List<String> perSecond(int port) throws IOException, InterruptedException {
@@ -86,17 +84,18 @@ final class RedisPeer {
     }
 
     /// @return `SET`, then `GET`
-    private static List<String> run(int port, int pipeline, int requests)
-            throws IOException, InterruptedException {
+    private static List<String> run(int port, int pipeline, int requests) throws IOException, InterruptedException {
         String command =
-                "redis-benchmark -p %d -t set,get -n %d -r 10000 -P %d --csv"
-                        .formatted(port, requests, pipeline);
-        Process client = new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
+                "redis-benchmark -p %d -t set,get -n %d -r 10000 -P %d --csv".formatted(port, requests, pipeline);
+        Process client =
+                new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
         String output = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         List<MatchResult> rows = ROW.matcher(output).results().toList();
         if (client.waitFor() != 0 || rows.size() != 2) {
             throw new IOException(command + " failed: " + output);
         }
-        return rows.stream().map(row -> Report.rounded(Double.parseDouble(row.group(2)))).toList();
+        return rows.stream()
+                .map(row -> Report.rounded(Double.parseDouble(row.group(2))))
+                .toList();
     }
 }

@@ -21,13 +21,12 @@ final class RingBalance {
         |--:|--:|--:|
         """
                 + List.of(1, 4, 16, 64, 256).stream()
-                        .map(positions ->
-                                String.format(
-                                        Locale.ROOT,
-                                        "| %d | %.1f%% | %.1f%% |",
-                                        positions,
-                                        100 * measured(positions),
-                                        100 * theory(positions)))
+                        .map(positions -> String.format(
+                                Locale.ROOT,
+                                "| %d | %.1f%% | %.1f%% |",
+                                positions,
+                                100 * measured(positions),
+                                100 * theory(positions)))
                         .collect(Collectors.joining("\n"));
     }
 

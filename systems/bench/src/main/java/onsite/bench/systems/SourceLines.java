@@ -12,8 +12,7 @@ import onsite.systems.run.SystemGuide;
 
 /// Counts lines of code, without comments, imports and empty lines.
 final class SourceLines {
-    private static final Pattern BLOCK =
-            Pattern.compile("(?m)^import (onsite\\.systems\\.blocks\\.\\w+)\\.");
+    private static final Pattern BLOCK = Pattern.compile("(?m)^import (onsite\\.systems\\.blocks\\.\\w+)\\.");
 
     private SourceLines() {}
 
@@ -25,7 +24,8 @@ final class SourceLines {
         while (!packages.isEmpty()) {
             Path folder = sources.resolve(packages.remove().replace('.', '/'));
             try (Stream<Path> files = Files.list(folder)) {
-                for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+                for (Path file :
+                        files.filter(each -> each.toString().endsWith(".java")).toList()) {
                     String code = Files.readString(file);
                     lines += (int) code.lines().filter(SourceLines::isCode).count();
                     BLOCK.matcher(code)
@@ -41,9 +41,6 @@ final class SourceLines {
 
     private static boolean isCode(String line) {
         String text = line.strip();
-        return !text.isEmpty()
-                && !text.startsWith("//")
-                && !text.startsWith("import ")
-                && !text.startsWith("package ");
+        return !text.isEmpty() && !text.startsWith("//") && !text.startsWith("import ") && !text.startsWith("package ");
     }
 }

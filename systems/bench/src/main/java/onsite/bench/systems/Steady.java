@@ -14,8 +14,7 @@ import org.HdrHistogram.Histogram;
 /// @param busyCores how many cores clients, balancer and servers kept busy together
 record Steady(double throughput, Histogram latencies, double busyCores) {
     /// Measures after one second of warm-up.
-    static Steady measure(Traffic traffic, int perSecond, int forSeconds)
-            throws InterruptedException {
+    static Steady measure(Traffic traffic, int perSecond, int forSeconds) throws InterruptedException {
         BlockingQueue<Load.Second> seconds = new LinkedBlockingQueue<>();
         try (var load = new Load(traffic, seconds::add)) {
             load.rate(perSecond);
@@ -32,9 +31,7 @@ record Steady(double throughput, Histogram latencies, double busyCores) {
             }
             double busy = cpuTime().minus(before).toNanos();
             return new Steady(
-                    (double) succeeded / forSeconds,
-                    load.takeLatencies(),
-                    busy / (System.nanoTime() - began));
+                    (double) succeeded / forSeconds, load.takeLatencies(), busy / (System.nanoTime() - began));
         }
     }
 

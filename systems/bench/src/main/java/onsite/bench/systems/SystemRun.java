@@ -50,8 +50,7 @@ final class SystemRun implements AutoCloseable {
     }
 
     /// @param engines the options that name their ports; empty for embedded storage
-    static SystemRun start(SystemGuide guide, Map<String, String> engines, Path folder)
-            throws Exception {
+    static SystemRun start(SystemGuide guide, Map<String, String> engines, Path folder) throws Exception {
         var options = new HashMap<>(engines);
         options.putAll(options(guide, folder));
         var launch = new Launch(freePorts(), SERVERS, folder, !engines.isEmpty(), options);
@@ -78,8 +77,7 @@ final class SystemRun implements AutoCloseable {
     /// Finds ports in a row, below those that the operating system gives to outgoing connections.
     static int freePorts() {
         return IntStream.iterate(18_000, port -> port + SERVERS)
-                .filter(first ->
-                        IntStream.range(first, first + SERVERS).allMatch(RunningSystem::isFree))
+                .filter(first -> IntStream.range(first, first + SERVERS).allMatch(RunningSystem::isFree))
                 .findFirst()
                 .orElseThrow();
     }
@@ -90,8 +88,7 @@ final class SystemRun implements AutoCloseable {
         warmUp(traffic);
         Duration cpuBefore = Steady.cpuTime();
         long succeeded = send(traffic, Long.MAX_VALUE, FULL_SPEED);
-        double cpuMillis =
-                Steady.cpuTime().minus(cpuBefore).toNanos() / 1e6 / Math.max(1, succeeded);
+        double cpuMillis = Steady.cpuTime().minus(cpuBefore).toNanos() / 1e6 / Math.max(1, succeeded);
         double perSecond = (double) succeeded / FULL_SPEED.toSeconds();
         var receipts = new ArrayList<String>();
         try (var writes = Writes.of(guide.slug(), system.clientPorts())) {
@@ -99,17 +96,14 @@ final class SystemRun implements AutoCloseable {
             Histogram latencies;
             List<Load.Second> after;
             try (var writer = Executors.newSingleThreadScheduledExecutor()) {
-                Runnable write =
-                        () -> {
-                            try {
-                                receipts.add(writes.write());
-                            } catch (Exception e) {
-                                // Nobody promised anything.
-                            }
-                        };
-                var _ =
-                        writer.scheduleWithFixedDelay(
-                                write, 0, WRITE_MILLIS, TimeUnit.MILLISECONDS);
+                Runnable write = () -> {
+                    try {
+                        receipts.add(writes.write());
+                    } catch (Exception e) {
+                        // Nobody promised anything.
+                    }
+                };
+                var _ = writer.scheduleWithFixedDelay(write, 0, WRITE_MILLIS, TimeUnit.MILLISECONDS);
                 load.rate((int) Math.max(1, perSecond / 2));
                 next(1); // the change of pace
                 load.takeLatencies();
@@ -136,12 +130,7 @@ final class SystemRun implements AutoCloseable {
                                     Report.rounded(latencies.getValueAtPercentile(99) / 1e6),
                                     failedBefore == 0 ? "" : ", " + failedBefore + " failed"),
                     "%,d of %,d | %,d of %,d | %s"
-                            .formatted(
-                                    failed,
-                                    all,
-                                    writes.lost(receipts),
-                                    receipts.size(),
-                                    recovery(before, after)));
+                            .formatted(failed, all, writes.lost(receipts), receipts.size(), recovery(before, after)));
         }
     }
 
@@ -188,15 +177,14 @@ final class SystemRun implements AutoCloseable {
 
     /// The first second after which everything is as fast as before, or nearly so.
     static String recovery(List<Load.Second> before, List<Load.Second> after) {
-        double slowest = before.stream().mapToDouble(Load.Second::p99Millis).max().orElseThrow();
+        double slowest =
+                before.stream().mapToDouble(Load.Second::p99Millis).max().orElseThrow();
         long fewest = before.stream().mapToLong(Load.Second::succeeded).min().orElseThrow();
         long failed = before.stream().mapToLong(Load.Second::failed).max().orElseThrow();
         int normal = after.size();
         while (normal > 0) {
             Load.Second second = after.get(normal - 1);
-            if (second.p99Millis() > 2 * slowest
-                    || second.succeeded() < fewest / 2
-                    || second.failed() > failed) {
+            if (second.p99Millis() > 2 * slowest || second.succeeded() < fewest / 2 || second.failed() > failed) {
                 break;
             }
             normal--;

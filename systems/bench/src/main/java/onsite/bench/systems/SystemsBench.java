@@ -47,10 +47,9 @@ public final class SystemsBench {
             refuse("Install these packages first: " + Engine.PACKAGES);
         }
         String machine = Report.machine();
-        var systems =
-                SystemGuide.all().stream()
-                        .filter(guide -> names.isEmpty() || names.contains(guide.slug()))
-                        .toList();
+        var systems = SystemGuide.all().stream()
+                .filter(guide -> names.isEmpty() || names.contains(guide.slug()))
+                .toList();
         var bench = new SystemsBench(Path.of(words[0]));
         if (embedded) {
             for (SystemGuide guide : systems) {
@@ -59,10 +58,9 @@ public final class SystemsBench {
         }
         if (real) {
             // The search engine uses no engine, so once is enough.
-            bench.measureWithEngines(
-                    systems.stream()
-                            .filter(guide -> !embedded || !guide.slug().equals(SEARCH))
-                            .toList());
+            bench.measureWithEngines(systems.stream()
+                    .filter(guide -> !embedded || !guide.slug().equals(SEARCH))
+                    .toList());
         }
         String report = bench.tables() + "\n\n" + machine;
         System.out.println(report);
@@ -101,16 +99,15 @@ public final class SystemsBench {
     /// An engine is a daemon, so it would outlive a Ctrl+C.
     private static OwnEngine engine(Engine kind) throws IOException {
         var engine = new OwnEngine(kind);
-        Runnable stop =
-                () -> {
-                    try {
-                        if (Files.exists(engine.folder())) {
-                            engine.close();
-                        }
-                    } catch (IOException e) {
-                        System.err.println(e.getMessage());
-                    }
-                };
+        Runnable stop = () -> {
+            try {
+                if (Files.exists(engine.folder())) {
+                    engine.close();
+                }
+            } catch (IOException e) {
+                System.err.println(e.getMessage());
+            }
+        };
         Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop-engine"));
         return engine;
     }
@@ -136,25 +133,19 @@ public final class SystemsBench {
 
     private String tables() {
         var text = new ArrayList<String>();
-        text.add(
-                """
+        text.add("""
                 | system | storage | lines of code | ready | requests a second | CPU time each | p50 | p99 |
                 |---|---|--:|--:|--:|--:|--:|--:|
-                """
-                        + String.join("\n", speeds));
-        text.add(
-                """
+                """ + String.join("\n", speeds));
+        text.add("""
                 | one of three servers killed | storage | requests failed | acknowledged writes lost | normal again |
                 |---|---|--:|--:|--:|
-                """
-                        + String.join("\n", crashes));
+                """ + String.join("\n", crashes));
         if (!videos.isEmpty()) {
-            text.add(
-                    """
+            text.add("""
                     | video streaming | uploads | 10 s of video converted | edge hit rate |
                     |---|--:|--:|--:|
-                    """
-                            + String.join("\n", videos));
+                    """ + String.join("\n", videos));
         }
         return String.join("\n\n", text);
     }

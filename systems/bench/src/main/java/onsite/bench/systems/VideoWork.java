@@ -17,8 +17,7 @@ final class VideoWork {
 
     private VideoWork() {}
 
-    static String measure(int port, List<Integer> servers)
-            throws IOException, InterruptedException {
+    static String measure(int port, List<Integer> servers) throws IOException, InterruptedException {
         var http = new Http(port);
         double hitRate = hitRate(servers);
 
@@ -36,10 +35,7 @@ final class VideoWork {
         }
         double seconds = (System.nanoTime() - began) / 1e9;
         return "%s MB/s | %s s | %s%%"
-                .formatted(
-                        Report.rounded(megabytesPerSecond),
-                        Report.rounded(seconds),
-                        Report.rounded(100 * hitRate));
+                .formatted(Report.rounded(megabytesPerSecond), Report.rounded(seconds), Report.rounded(100 * hitRate));
     }
 
     /// One part after the other, as a simple client would.
@@ -58,10 +54,9 @@ final class VideoWork {
     private static byte[] video() throws IOException, InterruptedException {
         Path file = Files.createTempFile("onsite", ".mp4");
         try {
-            String command =
-                    "ffmpeg -nostdin -y -loglevel error -f lavfi -i testsrc2=size=1280x720:rate=25"
-                            + " -f lavfi -i sine -c:v libx264 -preset ultrafast"
-                            + " -pix_fmt yuv420p -c:a aac -t ";
+            String command = "ffmpeg -nostdin -y -loglevel error -f lavfi -i testsrc2=size=1280x720:rate=25"
+                    + " -f lavfi -i sine -c:v libx264 -preset ultrafast"
+                    + " -pix_fmt yuv420p -c:a aac -t ";
             new ProcessBuilder((command + SECONDS + " " + file).split(" "))
                     .inheritIO()
                     .start()

@@ -20,8 +20,7 @@ class OutageRunTest {
     void aSystemIsNormalAfterItsLastFailure() {
         assertThat(normalAgain(call(30, true), call(75, true))).isEqualTo("never failed");
         assertThat(normalAgain(call(30, false), call(75, true))).isEqualTo("at once");
-        assertThat(normalAgain(call(61, true), call(62, false), call(75, true)))
-                .startsWith("after 2");
+        assertThat(normalAgain(call(61, true), call(62, false), call(75, true))).startsWith("after 2");
         assertThat(normalAgain(call(74, false), call(75, true))).contains("not again");
     }
 }

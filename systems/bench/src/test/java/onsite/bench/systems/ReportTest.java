@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 class ReportTest {
     @Test
     void eachProgramReplacesItsOwnPart() {
-        String document =
-                """
+        String document = """
                 Intro
                 <!-- written by a -->
                 old
@@ -40,9 +39,7 @@ class ReportTest {
         var before = List.of(normal, normal);
         assertThat(SystemRun.recovery(before, List.of(normal, normal))).isEqualTo("at once");
         assertThat(SystemRun.recovery(before, List.of(failing, normal))).isEqualTo("after 1 s");
-        assertThat(SystemRun.recovery(before, List.of(normal, slow, normal)))
-                .isEqualTo("after 2 s");
-        assertThat(SystemRun.recovery(before, List.of(normal, stalled)))
-                .isEqualTo("not within 2 s");
+        assertThat(SystemRun.recovery(before, List.of(normal, slow, normal))).isEqualTo("after 2 s");
+        assertThat(SystemRun.recovery(before, List.of(normal, stalled))).isEqualTo("not within 2 s");
     }
 }

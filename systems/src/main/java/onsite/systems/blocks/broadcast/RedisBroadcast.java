@@ -28,15 +28,14 @@ public final class RedisBroadcast implements Broadcast {
     @Override
     public void listen(Consumer<String> hear) {
         var subscription = redis.client().connectPubSub();
-        subscription.addListener(
-                new RedisPubSubAdapter<>() {
-                    @Override
-                    public void message(String from, String text) {
-                        if (!text.startsWith(ourName)) { // Redis sends us our own texts, too
-                            hear.accept(text.substring(ourName.length()));
-                        }
-                    }
-                });
+        subscription.addListener(new RedisPubSubAdapter<>() {
+            @Override
+            public void message(String from, String text) {
+                if (!text.startsWith(ourName)) { // Redis sends us our own texts, too
+                    hear.accept(text.substring(ourName.length()));
+                }
+            }
+        });
         subscription.sync().subscribe(channel);
     }
 

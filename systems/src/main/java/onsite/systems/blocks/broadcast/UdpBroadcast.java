@@ -24,11 +24,10 @@ public final class UdpBroadcast implements Broadcast {
     /// @param ports one for each server; we listen on our own, `port`
     public UdpBroadcast(List<Integer> ports, int port) {
         var here = InetAddress.getLoopbackAddress();
-        others =
-                ports.stream()
-                        .filter(other -> other != port)
-                        .map(other -> new InetSocketAddress(here, other))
-                        .toList();
+        others = ports.stream()
+                .filter(other -> other != port)
+                .map(other -> new InetSocketAddress(here, other))
+                .toList();
         try {
             socket = new DatagramSocket(port, here);
         } catch (IOException e) {
@@ -63,8 +62,7 @@ public final class UdpBroadcast implements Broadcast {
                 LockSupport.parkNanos(PAUSE_NANOS); // usually, the socket was closed
                 continue;
             }
-            hear.accept(
-                    new String(packet.getData(), 0, packet.getLength(), StandardCharsets.UTF_8));
+            hear.accept(new String(packet.getData(), 0, packet.getLength(), StandardCharsets.UTF_8));
         }
     }
 

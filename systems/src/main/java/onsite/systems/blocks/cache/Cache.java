@@ -14,14 +14,13 @@ import java.util.function.Function;
 /// It remembers values, never their absence: another server may create the missing one next. A hit
 /// costs a hash lookup under a lock that all callers share.
 public final class Cache<K, V> {
-    private final Map<K, V> recent =
-            Collections.synchronizedMap(
-                    new LinkedHashMap<>(16, 0.75f, true) { // true: order by last use
-                        @Override
-                        protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-                            return size() > capacity;
-                        }
-                    });
+    private final Map<K, V> recent = Collections.synchronizedMap(
+            new LinkedHashMap<>(16, 0.75f, true) { // true: order by last use
+                @Override
+                protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+                    return size() > capacity;
+                }
+            });
     private final Map<K, CompletableFuture<Optional<V>>> flights = new ConcurrentHashMap<>();
     private volatile int capacity;
 

@@ -38,10 +38,7 @@ public final class Database implements AutoCloseable {
         this.oneWriter = oneWriter;
         connections.setJdbcUrl(url);
         connections.setMaximumPoolSize(CONNECTIONS);
-        jdbi =
-                oneWriter.isPresent()
-                        ? Jdbi.create(connections)
-                        : Jdbi.create(new PostgresPool(connections));
+        jdbi = oneWriter.isPresent() ? Jdbi.create(connections) : Jdbi.create(new PostgresPool(connections));
     }
 
     /// @param file is created if it doesn't exist
@@ -77,8 +74,7 @@ public final class Database implements AutoCloseable {
                 throw e;
             }
             // The other connections are probably dead, too. Don't spend a request on each.
-            Optional.ofNullable(connections.getHikariPoolMXBean())
-                    .ifPresent(HikariPoolMXBean::softEvictConnections);
+            Optional.ofNullable(connections.getHikariPoolMXBean()).ifPresent(HikariPoolMXBean::softEvictConnections);
             throw new Unavailable(PostgresPool.DOWN);
         }
     }

@@ -19,8 +19,7 @@ import org.jdbi.v3.core.HandleCallback;
 /// lock if its owner is killed. All threads of a process that are waiting then share one commit.
 /// Each change has a savepoint, so one that fails doesn't take the others with it.
 final class OneWriter implements AutoCloseable {
-    private record Change<T>(
-            Handle db, HandleCallback<T, RuntimeException> work, CompletableFuture<T> result) {
+    private record Change<T>(Handle db, HandleCallback<T, RuntimeException> work, CompletableFuture<T> result) {
         void run(Handle shared) {
             result.complete(work.withHandle(shared));
         }
@@ -50,15 +49,13 @@ final class OneWriter implements AutoCloseable {
 
     private void commit(List<Change<?>> changes) {
         try (FileLock _ = turn.lock()) {
-            changes.getFirst()
-                    .db
-                    .useTransaction(db -> {
-                        if (changes.size() == 1) {
-                            changes.getFirst().run(db);
-                        } else {
-                            changes.forEach(change -> runOrUndo(change, db));
-                        }
-                    });
+            changes.getFirst().db.useTransaction(db -> {
+                if (changes.size() == 1) {
+                    changes.getFirst().run(db);
+                } else {
+                    changes.forEach(change -> runOrUndo(change, db));
+                }
+            });
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -25,11 +25,8 @@ final class PostgresPool implements ConnectionFactory {
 
     private final HikariDataSource connections;
     private final Outage outage = new Outage("PostgreSQL");
-    private final CircuitBreaker breaker =
-            new CircuitBreaker(
-                    new CircuitBreaker.Settings(
-                            1, Duration.ofSeconds(1), Duration.ofMillis(500), 1),
-                    Clock.systemUTC());
+    private final CircuitBreaker breaker = new CircuitBreaker(
+            new CircuitBreaker.Settings(1, Duration.ofSeconds(1), Duration.ofMillis(500), 1), Clock.systemUTC());
 
     PostgresPool(HikariDataSource connections) {
         this.connections = connections;
@@ -53,8 +50,7 @@ final class PostgresPool implements ConnectionFactory {
                 return connection;
             } catch (SQLTransientConnectionException e) {
                 // The cause is why the pool couldn't open another connection.
-                if (e.getCause() != null
-                        && connections.getHikariPoolMXBean().getTotalConnections() == 0) {
+                if (e.getCause() != null && connections.getHikariPoolMXBean().getTotalConnections() == 0) {
                     call.failed();
                     outage.failed(e);
                     throw new Unavailable(DOWN);

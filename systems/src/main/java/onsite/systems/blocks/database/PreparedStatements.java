@@ -20,8 +20,7 @@ final class PreparedStatements {
     private static final int KEPT_MAX = 32;
 
     /// Only the thread that has borrowed a connection touches its statements.
-    private static final Map<Connection, SequencedMap<String, PreparedStatement>> kept =
-            new ConcurrentHashMap<>();
+    private static final Map<Connection, SequencedMap<String, PreparedStatement>> kept = new ConcurrentHashMap<>();
 
     private PreparedStatements() {}
 
@@ -51,8 +50,7 @@ final class PreparedStatements {
         return result;
     }
 
-    private static SequencedMap<String, PreparedStatement> of(Connection connection)
-            throws SQLException {
+    private static SequencedMap<String, PreparedStatement> of(Connection connection) throws SQLException {
         if (!kept.containsKey(connection)) {
             for (Connection old : List.copyOf(kept.keySet())) {
                 if (old.isClosed()) { // that has closed its statements, too

@@ -28,23 +28,16 @@ public final class Redis implements AutoCloseable {
         }
 
         @Override
-        public Promise<Boolean> release(
-                EventExecutorGroup threads, long quiet, long timeout, TimeUnit unit) {
+        public Promise<Boolean> release(EventExecutorGroup threads, long quiet, long timeout, TimeUnit unit) {
             return ImmediateEventExecutor.INSTANCE.<Boolean>newPromise().setSuccess(true);
         }
     }
 
     /// Threads for any number of clients, which try to connect again at least twice a second.
-    public static final ClientResources RESOURCES =
-            ClientResources.builder()
-                    .eventLoopGroupProvider(new LastingThreads())
-                    .reconnectDelay(
-                            Delay.exponential(
-                                    Duration.ofMillis(10),
-                                    Duration.ofMillis(500),
-                                    2,
-                                    TimeUnit.MILLISECONDS))
-                    .build();
+    public static final ClientResources RESOURCES = ClientResources.builder()
+            .eventLoopGroupProvider(new LastingThreads())
+            .reconnectDelay(Delay.exponential(Duration.ofMillis(10), Duration.ofMillis(500), 2, TimeUnit.MILLISECONDS))
+            .build();
 
     private final Outage outage = new Outage("Redis");
     private final RedisClient client;
@@ -53,24 +46,22 @@ public final class Redis implements AutoCloseable {
     /// @param address such as `redis://127.0.0.1:6379`
     public Redis(String address) {
         client = RedisClient.create(RESOURCES, address);
-        client.setOptions(
-                ClientOptions.builder()
-                        .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
-                        .build());
-        client.addListener(
-                new RedisConnectionStateListener() {
-                    @Override
-                    public void onRedisConnected(RedisChannelHandler<?, ?> line, SocketAddress to) {
-                        outage.succeeded();
-                    }
+        client.setOptions(ClientOptions.builder()
+                .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
+                .build());
+        client.addListener(new RedisConnectionStateListener() {
+            @Override
+            public void onRedisConnected(RedisChannelHandler<?, ?> line, SocketAddress to) {
+                outage.succeeded();
+            }
 
-                    @Override
-                    public void onRedisDisconnected(RedisChannelHandler<?, ?> line) {
-                        if (!closed) {
-                            outage.failed("The connection broke.");
-                        }
-                    }
-                });
+            @Override
+            public void onRedisDisconnected(RedisChannelHandler<?, ?> line) {
+                if (!closed) {
+                    outage.failed("The connection broke.");
+                }
+            }
+        });
     }
 
     /// Opens connections, which [#close] closes.

@@ -22,43 +22,37 @@ public record Sql(String text) {
     }
 
     public <T> List<T> list(Handle db, Row<T> row, Object... values) {
-        return run(
-                db,
-                statement -> {
-                    bind(statement, values);
-                    try (ResultSet rows = statement.executeQuery()) {
-                        var all = new ArrayList<T>();
-                        while (rows.next()) {
-                            all.add(row.read(rows));
-                        }
-                        return all;
-                    }
-                });
+        return run(db, statement -> {
+            bind(statement, values);
+            try (ResultSet rows = statement.executeQuery()) {
+                var all = new ArrayList<T>();
+                while (rows.next()) {
+                    all.add(row.read(rows));
+                }
+                return all;
+            }
+        });
     }
 
     /// @return how many rows it has changed
     public int execute(Handle db, Object... values) {
-        return run(
-                db,
-                statement -> {
-                    bind(statement, values);
-                    return statement.executeUpdate();
-                });
+        return run(db, statement -> {
+            bind(statement, values);
+            return statement.executeUpdate();
+        });
     }
 
     /// Runs once for each list of values, in order, in one round trip.
     ///
     /// @return how many rows each run has changed
     public int[] executeAll(Handle db, List<? extends List<?>> runs) {
-        return run(
-                db,
-                statement -> {
-                    for (List<?> values : runs) {
-                        bind(statement, values.toArray());
-                        statement.addBatch();
-                    }
-                    return statement.executeBatch();
-                });
+        return run(db, statement -> {
+            for (List<?> values : runs) {
+                bind(statement, values.toArray());
+                statement.addBatch();
+            }
+            return statement.executeBatch();
+        });
     }
 
     private <T> T run(Handle db, PreparedStatements.Use<T> use) {

@@ -82,9 +82,7 @@ public final class OrderedDelivery<M> {
     }
 
     private boolean isLive(Position position) {
-        return position.resumed
-                || position.start == 0
-                || System.nanoTime() - opened > TIME_TO_RESUME.toNanos();
+        return position.resumed || position.start == 0 || System.nanoTime() - opened > TIME_TO_RESUME.toNanos();
     }
 
     /// Returns the number of the last message it sent, or `after` if there was none.

@@ -62,8 +62,7 @@ public final class Caller implements AutoCloseable {
     /// @param path encoded, with its query
     /// @param headers such as `X-Api-Key: ann`
     /// @throws IOException if the status is 400 or higher, or the server is silent for 10 seconds
-    public byte[] send(String method, String path, byte[] body, String... headers)
-            throws IOException {
+    public byte[] send(String method, String path, byte[] body, String... headers) throws IOException {
         var head = new StringBuilder(method + " " + path + " HTTP/1.1\r\n");
         for (String header : headers) {
             head.append(header).append("\r\n");
@@ -135,9 +134,7 @@ public final class Caller implements AutoCloseable {
         private final byte[] buffer = new byte[BUFFER_BYTES];
 
         Connection() throws IOException {
-            channel =
-                    SocketChannel.open(
-                            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
+            channel = SocketChannel.open(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
             channel.socket().setTcpNoDelay(true);
             channel.socket().setSoTimeout(TIMEOUT_MILLIS);
             open.incrementAndGet();

@@ -24,22 +24,16 @@ import onsite.systems.blocks.resilience.Unavailable;
 /// …}`.
 public final class JsonServer {
     /// Accepts `5` only where a number belongs, and `"5"` only where a text does.
-    private static final ObjectMapper JSON =
-            JsonMapper.builder()
-                    .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-                    .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .withCoercionConfig(
-                            LogicalType.Textual,
-                            text ->
-                                    text.setCoercion(
-                                                    CoercionInputShape.Integer, CoercionAction.Fail)
-                                            .setCoercion(
-                                                    CoercionInputShape.Float, CoercionAction.Fail)
-                                            .setCoercion(
-                                                    CoercionInputShape.Boolean,
-                                                    CoercionAction.Fail))
-                    .build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .withCoercionConfig(
+                    LogicalType.Textual,
+                    text -> text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                            .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                            .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+            .build();
 
     /// A backslash before the escape would make it ordinary text.
     private static final Pattern ZERO = Pattern.compile("(?<!\\\\)(?:\\\\{2})*+\\\\u0000");
@@ -52,27 +46,22 @@ public final class JsonServer {
 
     /// Starts it. [Javalin#stop] finishes the requests that have begun.
     public static Javalin start(int port, Consumer<RoutesConfig> routes) {
-        return Javalin.create(
-                        config -> {
-                            config.startup.showJavalinBanner = false;
-                            config.startup.showOldJavalinVersionWarning = false;
-                            config.jetty.modifyServer(
-                                    jetty -> jetty.setStopTimeout(STOP_MILLIS_MAX));
-                            var methods = new Methods(config);
-                            config.routes.exception(
-                                    HttpResponseException.class,
-                                    (e, http) -> refuse(e, http, methods));
-                            config.routes.exception(Exception.class, JsonServer::apologize);
-                            routes.accept(config.routes);
-                        })
+        return Javalin.create(config -> {
+                    config.startup.showJavalinBanner = false;
+                    config.startup.showOldJavalinVersionWarning = false;
+                    config.jetty.modifyServer(jetty -> jetty.setStopTimeout(STOP_MILLIS_MAX));
+                    var methods = new Methods(config);
+                    config.routes.exception(HttpResponseException.class, (e, http) -> refuse(e, http, methods));
+                    config.routes.exception(Exception.class, JsonServer::apologize);
+                    routes.accept(config.routes);
+                })
                 .start("127.0.0.1", port);
     }
 
     private static void refuse(HttpResponseException e, Context http, Methods methods) {
-        String sentence =
-                e.getStatus() == 405
-                        ? http.path() + " only accepts " + methods.allow(http) + "."
-                        : String.valueOf(e.getMessage());
+        String sentence = e.getStatus() == 405
+                ? http.path() + " only accepts " + methods.allow(http) + "."
+                : String.valueOf(e.getMessage());
         send(http, Response.error(e.getStatus(), sentence));
     }
 

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// When a server dies, all its clients notice at once. So each waits for a random time, or together
 /// they would overwhelm the next server.
 public abstract class LastingSocket implements AutoCloseable {
-    private final Backoff backoff =
-            new Backoff(Duration.ofMillis(50), Duration.ofMillis(500), new Random());
+    private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofMillis(500), new Random());
     private final int port;
     private final String path;
     private volatile @Nullable TextSocket line;

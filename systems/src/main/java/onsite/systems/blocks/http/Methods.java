@@ -20,9 +20,7 @@ public final class Methods {
     public Methods(JavalinConfig config) {
         router = config.unsafe.internalRouter;
         config.http.prefer405over404 = true;
-        Filter head =
-                (request, response, chain) ->
-                        chain.doFilter(routed((HttpServletRequest) request), response);
+        Filter head = (request, response, chain) -> chain.doFilter(routed((HttpServletRequest) request), response);
         config.jetty.modifyServletContextHandler(
                 context -> context.addFilter(head, "/*", EnumSet.of(DispatcherType.REQUEST)));
     }
@@ -44,12 +42,11 @@ public final class Methods {
     ///
     /// @return its value, such as `GET, HEAD, PUT`
     public String allow(Context http) {
-        String allowed =
-                HandlerType.values().stream()
-                        .filter(method -> method.isHttpMethod() && works(method, http.path()))
-                        .map(HandlerType::name)
-                        .sorted()
-                        .collect(Collectors.joining(", "));
+        String allowed = HandlerType.values().stream()
+                .filter(method -> method.isHttpMethod() && works(method, http.path()))
+                .map(HandlerType::name)
+                .sorted()
+                .collect(Collectors.joining(", "));
         http.header("Allow", allowed);
         return allowed;
     }

@@ -45,16 +45,15 @@ final class TextSocket implements AutoCloseable {
 
     /// An HTTP request that asks to switch protocols (§4.1)
     private void shakeHands(int port, String path) throws IOException {
-        String request =
-                String.join(
-                        "\r\n",
-                        "GET " + path + " HTTP/1.1",
-                        "Host: 127.0.0.1:" + port,
-                        "Connection: Upgrade",
-                        "Upgrade: websocket",
-                        "Sec-WebSocket-Version: 13",
-                        "Sec-WebSocket-Key: " + Base64.getEncoder().encodeToString(random(16)),
-                        "\r\n");
+        String request = String.join(
+                "\r\n",
+                "GET " + path + " HTTP/1.1",
+                "Host: 127.0.0.1:" + port,
+                "Connection: Upgrade",
+                "Upgrade: websocket",
+                "Sec-WebSocket-Version: 13",
+                "Sec-WebSocket-Key: " + Base64.getEncoder().encodeToString(random(16)),
+                "\r\n");
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         var response = new StringBuilder();
         while (response.indexOf("\r\n\r\n") < 0) {
@@ -73,8 +72,7 @@ final class TextSocket implements AutoCloseable {
         while (true) {
             int first = input.readUnsignedByte();
             int size = input.readUnsignedByte();
-            long length =
-                    size == 126 ? input.readUnsignedShort() : size == 127 ? input.readLong() : size;
+            long length = size == 126 ? input.readUnsignedShort() : size == 127 ? input.readLong() : size;
             byte[] payload = new byte[Math.toIntExact(length)];
             input.readFully(payload);
             switch (first & 0x0F) {

@@ -50,7 +50,8 @@ public final class Codes {
         int left = (int) (id >>> HALF_BITS);
         int right = (int) id & HALF;
         for (int round = 0; round < ROUNDS; round++) {
-            byte[] hash = mac.doFinal(ByteBuffer.allocate(8).putInt(round).putInt(right).array());
+            byte[] hash = mac.doFinal(
+                    ByteBuffer.allocate(8).putInt(round).putInt(right).array());
             int mixed = left ^ (ByteBuffer.wrap(hash).getInt() & HALF);
             left = right;
             right = mixed;

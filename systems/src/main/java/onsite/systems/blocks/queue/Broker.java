@@ -91,11 +91,10 @@ final class Broker implements AutoCloseable {
     void send(String correlationId, String text) {
         Channel open = channel;
         if (open != null) {
-            var properties =
-                    new BasicProperties.Builder()
-                            .deliveryMode(PERSISTENT)
-                            .correlationId(correlationId)
-                            .build();
+            var properties = new BasicProperties.Builder()
+                    .deliveryMode(PERSISTENT)
+                    .correlationId(correlationId)
+                    .build();
             try {
                 open.basicPublish("", queue, properties, text.getBytes(StandardCharsets.UTF_8));
             } catch (IOException | ShutdownSignalException e) {

@@ -43,9 +43,7 @@ public class JobQueue implements AutoCloseable {
         this.database = database;
         this.clock = clock;
         database.jdbi().registerRowMapper(ConstructorMapper.factory(Job.class));
-        database.write(db ->
-                db.execute(
-                        """
+        database.write(db -> db.execute("""
                         CREATE TABLE IF NOT EXISTS jobs (batch TEXT, name TEXT, state TEXT, attempt INTEGER,
                             added_at BIGINT, leased_until BIGINT, PRIMARY KEY (batch, name))\
                         """));
@@ -54,19 +52,16 @@ public class JobQueue implements AutoCloseable {
     /// Adds all jobs of a batch, or none. Does nothing if they are here already.
     public void add(String batch, Collection<String> names) {
         database.write(db -> {
-            var jobs =
-                    db.prepareBatch(
-                            "INSERT INTO jobs VALUES (?, ?, 'OPEN', 0, ?, 0) ON CONFLICT DO NOTHING");
+            var jobs = db.prepareBatch("INSERT INTO jobs VALUES (?, ?, 'OPEN', 0, ?, 0) ON CONFLICT DO NOTHING");
             names.forEach(name -> jobs.add(batch, name, clock.millis()));
             return jobs.execute();
         });
     }
 
     public List<Job> jobs(String batch) {
-        return database.read(db ->
-                db.select("SELECT * FROM jobs WHERE batch = ? ORDER BY name", batch)
-                        .mapTo(Job.class)
-                        .list());
+        return database.read(db -> db.select("SELECT * FROM jobs WHERE batch = ? ORDER BY name", batch)
+                .mapTo(Job.class)
+                .list());
     }
 
     /// Begins a job, if there is one. From now on, it's leased to this worker.
@@ -83,15 +78,11 @@ public class JobQueue implements AutoCloseable {
 
     /// The oldest job that nobody works on.
     Optional<Job> next() {
-        return database.read(db ->
-                db.select(
-                                """
+        return database.read(
+                db -> db.select("""
                                 SELECT * FROM jobs WHERE state = 'OPEN' AND leased_until < ?
                                 ORDER BY added_at, name LIMIT 1\
-                                """,
-                                clock.millis())
-                        .mapTo(Job.class)
-                        .findOne());
+                                """, clock.millis()).mapTo(Job.class).findOne());
     }
 
     /// Call this every few seconds. Returns false if another worker has taken over.
@@ -106,18 +97,17 @@ public class JobQueue implements AutoCloseable {
 
     private boolean update(Job job, State state, int attempt) {
         return 1
-                == database.write(db ->
-                        db.execute(
-                                """
+                == database.write(db -> db.execute(
+                        """
                                 UPDATE jobs SET state = ?, attempt = ?, leased_until = ?
                                 WHERE batch = ? AND name = ? AND state = 'OPEN' AND attempt = ?\
                                 """,
-                                state,
-                                attempt,
-                                clock.instant().plus(LEASE).toEpochMilli(),
-                                job.batch,
-                                job.name,
-                                job.attempt));
+                        state,
+                        attempt,
+                        clock.instant().plus(LEASE).toEpochMilli(),
+                        job.batch,
+                        job.name,
+                        job.attempt));
     }
 
     /// Gives back what nobody has finished.

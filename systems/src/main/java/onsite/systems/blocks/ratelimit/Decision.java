@@ -8,8 +8,7 @@ import java.util.List;
 /// @param retryAfterMillis when to try again; 0 if this request is allowed
 /// @param waitMillis how long to hold back an allowed request, to smooth out a burst
 /// @param state what to remember about the client; a rejected request changes nothing
-public record Decision(
-        boolean allowed, long remaining, long retryAfterMillis, long waitMillis, List<Long> state) {
+public record Decision(boolean allowed, long remaining, long retryAfterMillis, long waitMillis, List<Long> state) {
     public Decision {
         state = List.copyOf(state);
     }

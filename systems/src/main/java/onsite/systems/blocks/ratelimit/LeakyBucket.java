@@ -16,7 +16,6 @@ public record LeakyBucket(Limit limit) implements Limiter {
             return decision;
         }
         long waterAhead = decision.state().get(0) - limit.periodMillis();
-        return new Decision(
-                true, decision.remaining(), 0, waterAhead / limit.requests(), decision.state());
+        return new Decision(true, decision.remaining(), 0, waterAhead / limit.requests(), decision.state());
     }
 }

@@ -11,8 +11,7 @@ public record Limit(int requests, long periodMillis) {
     /// @throws IllegalArgumentException with a sentence for whoever typed it
     public Limit {
         if (requests < 1 || periodMillis < 1 || periodMillis > DAY) {
-            throw new IllegalArgumentException(
-                    "A limit allows at least 1 request, in a period of up to 24h.");
+            throw new IllegalArgumentException("A limit allows at least 1 request, in a period of up to 24h.");
         }
     }
 
@@ -22,13 +21,12 @@ public record Limit(int requests, long periodMillis) {
         if (!parts.matches()) {
             throw new IllegalArgumentException("Write a limit as 100/10s, 5/1m or 1000/1h.");
         }
-        long unit =
-                switch (parts.group(3)) {
-                    case "ms" -> 1;
-                    case "s" -> 1_000;
-                    case "m" -> 60_000;
-                    default -> 3_600_000;
-                };
+        long unit = switch (parts.group(3)) {
+            case "ms" -> 1;
+            case "s" -> 1_000;
+            case "m" -> 60_000;
+            default -> 3_600_000;
+        };
         return new Limit(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2)) * unit);
     }
 }

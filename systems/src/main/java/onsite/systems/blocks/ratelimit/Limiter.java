@@ -8,8 +8,7 @@ import java.util.List;
 /// you choose where to keep that list: in memory, in a database or in Redis. One full period after
 /// the last allowed request, you can forget it.
 public sealed interface Limiter permits TokenBucket, LeakyBucket, FixedWindow, SlidingWindow {
-    List<String> ALGORITHMS =
-            List.of("token-bucket", "leaky-bucket", "fixed-window", "sliding-window");
+    List<String> ALGORITHMS = List.of("token-bucket", "leaky-bucket", "fixed-window", "sliding-window");
 
     /// @param state what the client's last allowed request left behind; empty if there was none
     /// @param now in milliseconds. Clocks of different servers disagree a little, so time may seem
@@ -26,12 +25,11 @@ public sealed interface Limiter permits TokenBucket, LeakyBucket, FixedWindow, S
             case "fixed-window" -> new FixedWindow(limit);
             case "sliding-window" -> new SlidingWindow(limit);
             default ->
-                    throw new IllegalArgumentException(
-                            "There is no algorithm "
-                                    + algorithm
-                                    + ". Choose one of "
-                                    + String.join(", ", ALGORITHMS)
-                                    + ".");
+                throw new IllegalArgumentException("There is no algorithm "
+                        + algorithm
+                        + ". Choose one of "
+                        + String.join(", ", ALGORITHMS)
+                        + ".");
         };
     }
 }

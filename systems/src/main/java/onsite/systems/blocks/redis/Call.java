@@ -65,7 +65,8 @@ record Call(Store store, List<String> words, long now, boolean resp3, Set<String
         return count;
     }
 
-    @Nullable Object value() {
+    @Nullable
+    Object value() {
         return store.get(key(), now);
     }
 
@@ -73,7 +74,8 @@ record Call(Store store, List<String> words, long now, boolean resp3, Set<String
         return value() != null;
     }
 
-    @Nullable String text() {
+    @Nullable
+    String text() {
         return value(String.class);
     }
 

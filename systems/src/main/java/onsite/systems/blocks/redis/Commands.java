@@ -102,11 +102,7 @@ public final class Commands {
         write("RPOP", -2, call -> Lists.pop(call, false));
         write("LTRIM", 4, Lists::trim);
         write("LREM", 4, Lists::remove);
-        write(
-                "LMOVE",
-                5,
-                KeysAt.FIRST_TWO,
-                call -> Lists.move(call, call.option(3), call.option(4)));
+        write("LMOVE", 5, KeysAt.FIRST_TWO, call -> Lists.move(call, call.option(3), call.option(4)));
         write("RPOPLPUSH", 3, KeysAt.FIRST_TWO, call -> Lists.move(call, "RIGHT", "LEFT"));
 
         read("SCARD", 2, call -> Reply.number(Sets.names(call).size()));
@@ -190,9 +186,8 @@ public final class Commands {
             for (int i = 1; i < words.size() && arguments.length() < 128; i++) {
                 arguments.append("'%s' ".formatted(start(words.get(i), 128 - arguments.length())));
             }
-            throw new Refused(
-                    "ERR unknown command '%s', with args beginning with: %s"
-                            .formatted(start(words.getFirst(), 128), arguments));
+            throw new Refused("ERR unknown command '%s', with args beginning with: %s"
+                    .formatted(start(words.getFirst(), 128), arguments));
         }
         checkCount(words, command.words);
     }

@@ -88,7 +88,8 @@ final class Hashes {
 
     static String getSome(Call call) {
         Map<String, String> fields = fields(call);
-        return Reply.array(call.from(2).stream().map(name -> call.bulk(fields.get(name))).toList());
+        return Reply.array(
+                call.from(2).stream().map(name -> call.bulk(fields.get(name))).toList());
     }
 
     static String getAll(Call call) {
@@ -108,9 +109,8 @@ final class Hashes {
     static String add(Call call) {
         long amount = call.integer(3);
         Hash hash = hash(call);
-        long before =
-                Numbers.whole(hash.fields.getOrDefault(call.word(2), "0"))
-                        .orElseThrow(() -> new Refused("ERR hash value is not an integer"));
+        long before = Numbers.whole(hash.fields.getOrDefault(call.word(2), "0"))
+                .orElseThrow(() -> new Refused("ERR hash value is not an integer"));
         long sum = Numbers.sum(before, amount);
         hash.put(call.word(2), String.valueOf(sum));
         call.keep(hash);

@@ -49,8 +49,7 @@ final class Keys {
             only.add(call.option(i));
         }
         if (only.contains("NX") && only.size() > 1) {
-            throw new Refused(
-                    "ERR NX and XX, GT or LT options at the same time are not compatible");
+            throw new Refused("ERR NX and XX, GT or LT options at the same time are not compatible");
         }
         if (only.contains("GT") && only.contains("LT")) {
             throw new Refused("ERR GT and LT options at the same time are not compatible");
@@ -71,8 +70,7 @@ final class Keys {
     /// In milliseconds since 1970.
     static long time(Call call, long amount, int unit, long since) {
         try {
-            return Math.min(
-                    Store.NEVER - 1, Math.addExact(since, Math.multiplyExact(amount, unit)));
+            return Math.min(Store.NEVER - 1, Math.addExact(since, Math.multiplyExact(amount, unit)));
         } catch (ArithmeticException e) {
             throw invalidTime(call);
         }

@@ -107,7 +107,8 @@ final class Lists {
 
     static String range(Call call) {
         Span span = span(call);
-        return Reply.bulks(items(call).all.stream().limit(span.to()).skip(span.from()).toList());
+        return Reply.bulks(
+                items(call).all.stream().limit(span.to()).skip(span.from()).toList());
     }
 
     static String get(Call call) {

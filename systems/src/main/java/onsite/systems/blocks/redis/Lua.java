@@ -28,11 +28,10 @@ public final class Lua implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        JFunction ask =
-                _ -> {
-                    push(host.apply(Reply.values(top())));
-                    return 1;
-                };
+        JFunction ask = _ -> {
+            push(host.apply(Reply.values(top())));
+            return 1;
+        };
         state.push(ask);
         state.pCall(1, 1); // leaves the table of the sandbox's functions on the stack
     }
@@ -40,8 +39,7 @@ public final class Lua implements AutoCloseable {
     /// Calls a function of `sandbox.lua`, and returns its reply.
     ///
     /// @param requests replies to what the script asks for, such as `redis`, `GET` and `name`
-    public String call(
-            String function, List<String> arguments, Function<List<String>, String> requests) {
+    public String call(String function, List<String> arguments, Function<List<String>, String> requests) {
         host = requests;
         try {
             state.getField(1, function);
@@ -57,18 +55,16 @@ public final class Lua implements AutoCloseable {
 
     /// The library would encode a Java string as UTF-8. A literal can hold any bytes.
     private void push(String text) {
-        String escaped =
-                text.replace("\\", "\\\\")
-                        .replace("'", "\\'")
-                        .replace("\r", "\\r")
-                        .replace("\n", "\\n");
+        String escaped = text.replace("\\", "\\\\")
+                .replace("'", "\\'")
+                .replace("\r", "\\r")
+                .replace("\n", "\\n");
         load(("return '" + escaped + "'").getBytes(StandardCharsets.ISO_8859_1));
         state.pCall(0, 1);
     }
 
     private void load(byte[] code) {
-        ByteBuffer room =
-                code.length > buffer.capacity() ? ByteBuffer.allocateDirect(code.length) : buffer;
+        ByteBuffer room = code.length > buffer.capacity() ? ByteBuffer.allocateDirect(code.length) : buffer;
         state.load(room.clear().put(code).flip(), "=sandbox");
     }
 

@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
 
 /// Reads and writes numbers as Redis does. Java's own parsers accept more, such as `+5` and `5d`.
 public final class Numbers {
-    private static final Pattern DECIMAL =
-            Pattern.compile("[+-]?(\\d++\\.?+\\d*+|\\.\\d++)(e[+-]?\\d++)?");
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d++\\.?+\\d*+|\\.\\d++)(e[+-]?\\d++)?");
     private static final Pattern HEXADECIMAL = Pattern.compile("[+-]?0x\\p{XDigit}+");
     private static final Pattern INFINITE = Pattern.compile("[+-]?inf(inity)?");
     private static final Pattern ZERO = Pattern.compile("[+-]?[0.]+([ex].*)?");
@@ -23,17 +22,14 @@ public final class Numbers {
     public static OptionalLong whole(String text) {
         try {
             long number = Long.parseLong(text);
-            return text.equals(Long.toString(number))
-                    ? OptionalLong.of(number)
-                    : OptionalLong.empty();
+            return text.equals(Long.toString(number)) ? OptionalLong.of(number) : OptionalLong.empty();
         } catch (NumberFormatException e) {
             return OptionalLong.empty();
         }
     }
 
     public static long integer(String text) {
-        return whole(text)
-                .orElseThrow(() -> new Refused("ERR value is not an integer or out of range"));
+        return whole(text).orElseThrow(() -> new Refused("ERR value is not an integer or out of range"));
     }
 
     static long sum(long one, long other) {
@@ -72,8 +68,7 @@ public final class Numbers {
         int exponent = rounded.precision() - rounded.scale() - 1;
         return exponent >= -4 && exponent < DIGITS.getPrecision()
                 ? rounded.toPlainString()
-                : rounded.scaleByPowerOfTen(-exponent).toPlainString()
-                        + String.format(Locale.ROOT, "e%+03d", exponent);
+                : rounded.scaleByPowerOfTen(-exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
     }
 
     /// The sum of two decimal numbers, to 17 places.

@@ -39,18 +39,15 @@ final class Ranges {
         }
         if (by == By.RANK && count != -1) {
             throw new Refused(
-                    "ERR syntax error, LIMIT is only supported in combination with either BYSCORE"
-                            + " or BYLEX");
+                    "ERR syntax error, LIMIT is only supported in combination with either BYSCORE" + " or BYLEX");
         }
         if (by == By.NAME && withScores) {
-            throw new Refused(
-                    "ERR syntax error, WITHSCORES not supported in combination with BYLEX");
+            throw new Refused("ERR syntax error, WITHSCORES not supported in combination with BYLEX");
         }
-        List<Member> found =
-                between(call, by, highestFirst)
-                        .skip(by == By.RANK ? 0 : offset < 0 ? Long.MAX_VALUE : offset)
-                        .limit(count < 0 ? Long.MAX_VALUE : count)
-                        .toList();
+        List<Member> found = between(call, by, highestFirst)
+                .skip(by == By.RANK ? 0 : offset < 0 ? Long.MAX_VALUE : offset)
+                .limit(count < 0 ? Long.MAX_VALUE : count)
+                .toList();
         return withScores
                 ? Rankings.withScores(call, found, true)
                 : Reply.bulks(found.stream().map(Member::name).toList());
@@ -63,7 +60,8 @@ final class Ranges {
 
     private static Stream<Member> between(Call call, By by, boolean highestFirst) {
         if (by == By.RANK) {
-            Span span = Span.of(call.integer(2), call.integer(3), Rankings.set(call).size());
+            Span span =
+                    Span.of(call.integer(2), call.integer(3), Rankings.set(call).size());
             var ranking = Rankings.set(call).ranking();
             return (highestFirst ? ranking.reversed() : ranking)
                     .stream().limit(span.to()).skip(span.from());
@@ -80,8 +78,7 @@ final class Ranges {
         double to = score(max);
         return Rankings.set(call).ranking().tailSet(new Member("", from)).stream()
                 .dropWhile(member -> min.startsWith("(") && member.score() == from)
-                .takeWhile(
-                        member -> max.startsWith("(") ? member.score() < to : member.score() <= to);
+                .takeWhile(member -> max.startsWith("(") ? member.score() < to : member.score() <= to);
     }
 
     private static double score(String bound) {

@@ -41,9 +41,7 @@ final class Rankings {
             }
         }
         call.keep(set, changed);
-        return options.contains("INCR")
-                ? score(call, last)
-                : Reply.number(options.contains("CH") ? changed : added);
+        return options.contains("INCR") ? score(call, last) : Reply.number(options.contains("CH") ? changed : added);
     }
 
     /// All of them are valid, or none is added.
@@ -68,8 +66,7 @@ final class Rankings {
     }
 
     /// Empty if an option forbids the change.
-    private static Optional<Member> after(
-            Optional<Member> before, Member given, Set<String> options) {
+    private static Optional<Member> after(Optional<Member> before, Member given, Set<String> options) {
         if (options.contains(before.isEmpty() ? "XX" : "NX")) {
             return Optional.empty();
         }
@@ -112,7 +109,8 @@ final class Rankings {
 
     static String scores(Call call) {
         SortedSet set = set(call);
-        return Reply.array(call.from(2).stream().map(name -> score(call, set.find(name))).toList());
+        return Reply.array(
+                call.from(2).stream().map(name -> score(call, set.find(name))).toList());
     }
 
     static String score(Call call, Optional<Member> member) {
@@ -142,8 +140,6 @@ final class Rankings {
 
     static String scan(Call call) {
         return Scan.whole(
-                call,
-                set(call).ranking().stream()
-                        .map(member -> List.of(member.name(), Numbers.text(member.score()))));
+                call, set(call).ranking().stream().map(member -> List.of(member.name(), Numbers.text(member.score()))));
     }
 }

@@ -34,9 +34,7 @@ public final class Reply {
 
     /// @param facts names and values in turns. Before RESP 3, there were only arrays
     public static String map(boolean resp3, String... facts) {
-        return (resp3 ? "%" + facts.length / 2 : "*" + facts.length)
-                + "\r\n"
-                + String.join("", facts);
+        return (resp3 ? "%" + facts.length / 2 : "*" + facts.length) + "\r\n" + String.join("", facts);
     }
 
     /// The number in a reply.

@@ -87,8 +87,7 @@ public final class Scripts {
 
     /// @param words `EVAL script count key … argument …`
     /// @param redis runs the script's commands
-    synchronized String run(
-            List<String> words, boolean resp3, Function<List<String>, String> redis) {
+    synchronized String run(List<String> words, boolean resp3, Function<List<String>, String> redis) {
         try {
             long keys = Numbers.integer(words.get(2));
             if (keys > words.size() - 3) {
@@ -100,16 +99,14 @@ public final class Scripts {
         } catch (Refused e) {
             return e.reply();
         }
-        var arguments =
-                new ArrayList<>(List.of("" + SECONDS_MAX, Reply.none(resp3), sha1(words.get(1))));
+        var arguments = new ArrayList<>(List.of("" + SECONDS_MAX, Reply.none(resp3), sha1(words.get(1))));
         arguments.addAll(words.subList(1, words.size()));
         return lua().call(
                         "eval",
                         arguments,
-                        request ->
-                                request.getFirst().equals("sha1")
-                                        ? Reply.bulk(sha1(request.get(1)))
-                                        : redis.apply(request.subList(1, request.size())));
+                        request -> request.getFirst().equals("sha1")
+                                ? Reply.bulk(sha1(request.get(1)))
+                                : redis.apply(request.subList(1, request.size())));
     }
 
     private Lua lua() {

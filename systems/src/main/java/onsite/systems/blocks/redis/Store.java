@@ -44,8 +44,7 @@ public final class Store {
     private static final SequencedMap<String, Entry> NO_KEYS = new LinkedHashMap<>();
 
     /// A slot gets a map of its own with its first key, so an empty store is cheap.
-    private final List<SequencedMap<String, Entry>> slots =
-            new ArrayList<>(Collections.nCopies(SLOTS, NO_KEYS));
+    private final List<SequencedMap<String, Entry>> slots = new ArrayList<>(Collections.nCopies(SLOTS, NO_KEYS));
 
     /// For each slot, when it last got a key that may have been missing before.
     private final long[] addedAt = new long[SLOTS];
@@ -64,7 +63,8 @@ public final class Store {
     }
 
     /// Returns the value unless it has expired, and marks it as used.
-    @Nullable Object get(String key, long now) {
+    @Nullable
+    Object get(String key, long now) {
         Entry entry = slot(key).get(key);
         if (entry == null || entry.expiresAt <= now) {
             return null;
@@ -90,8 +90,9 @@ public final class Store {
         if (slots.get(number).isEmpty()) {
             slots.set(number, new LinkedHashMap<>(4, 0.75f, true));
         }
-        long valueBytes =
-                value instanceof Container many ? many.bytes() : value.toString().length();
+        long valueBytes = value instanceof Container many
+                ? many.bytes()
+                : value.toString().length();
         var entry = new Entry(value, expiresAt, OVERHEAD_BYTES + key.length() + valueBytes);
         entry.usedAt = ++uses;
         entry.changedAt = uses;

@@ -43,11 +43,7 @@ final class Strings {
                 case "", "PERSIST" -> Store.NEVER;
                 case "KEEPTTL" -> call.expiresAt();
                 default ->
-                        time(
-                                call,
-                                amount,
-                                expiry.startsWith("EX") ? 1_000 : 1,
-                                expiry.endsWith("AT") ? 0 : call.now());
+                    time(call, amount, expiry.startsWith("EX") ? 1_000 : 1, expiry.endsWith("AT") ? 0 : call.now());
             };
         }
     }
@@ -106,10 +102,9 @@ final class Strings {
     }
 
     static String getAll(Call call) {
-        return Reply.array(
-                call.each().stream()
-                        .map(one -> call.bulk(one.value() instanceof String text ? text : null))
-                        .toList());
+        return Reply.array(call.each().stream()
+                .map(one -> call.bulk(one.value() instanceof String text ? text : null))
+                .toList());
     }
 
     /// @param onlyNew whether to set none of them if one exists

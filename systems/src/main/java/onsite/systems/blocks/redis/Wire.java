@@ -88,8 +88,7 @@ public final class Wire implements Closeable {
     public List<String> readCommand(Predicate<String> trusted) throws IOException {
         String line = readLine();
         if (!line.startsWith("*")) { // typed by hand, say with telnet
-            return Inline.words(line)
-                    .orElseThrow(() -> BadRequest.protocol("unbalanced quotes in request"));
+            return Inline.words(line).orElseThrow(() -> BadRequest.protocol("unbalanced quotes in request"));
         }
         long room = COMMAND_BYTES_MAX;
         var words = new ArrayList<String>();

@@ -79,9 +79,8 @@ public final class InvertedIndex {
             }
             lengths[number] = text.size();
             words += text.size();
-            counts.forEach((word, count) ->
-                    postings.computeIfAbsent(word, _ -> new Postings())
-                            .add(number, Objects.requireNonNull(positions.get(word)), count));
+            counts.forEach((word, count) -> postings.computeIfAbsent(word, _ -> new Postings())
+                    .add(number, Objects.requireNonNull(positions.get(word)), count));
             if (ids.size() - numbers.size() > Math.max(OLD_VERSIONS_MIN, numbers.size())) {
                 dropOldVersions();
             }
@@ -132,12 +131,10 @@ public final class InvertedIndex {
             double[] scores = new double[ids.size()];
             for (List<String> phrase : query.phrases()) {
                 double weight = phrase.stream().mapToDouble(collection::weight).sum();
-                occurrences(phrase)
-                        .forEach((document, count) -> {
-                            double length = lengths[document] / collection.averageLength();
-                            scores[document] +=
-                                    weight * count / (count + K1 * (1 - B + B * length));
-                        });
+                occurrences(phrase).forEach((document, count) -> {
+                    double length = lengths[document] / collection.averageLength();
+                    scores[document] += weight * count / (count + K1 * (1 - B + B * length));
+                });
             }
             return best(scores, limit);
         } finally {

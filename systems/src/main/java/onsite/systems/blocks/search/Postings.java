@@ -54,8 +54,7 @@ final class Postings {
                 int[] next = Arrays.copyOfRange(other.numbers, j + 2, j + 2 + other.numbers[j + 1]);
                 int found = 0;
                 for (int position : next) {
-                    if (Arrays.binarySearch(numbers, i + 2, i + 2 + numbers[i + 1], position - 1)
-                            >= 0) {
+                    if (Arrays.binarySearch(numbers, i + 2, i + 2 + numbers[i + 1], position - 1) >= 0) {
                         next[found++] = position;
                     }
                 }
@@ -77,10 +76,7 @@ final class Postings {
         for (int i = 0; i < end; i += numbers[i + 1] + 2) {
             if (numberOf[numbers[i]] >= 0) {
                 int count = numbers[i + 1];
-                kept.add(
-                        numberOf[numbers[i]],
-                        Arrays.copyOfRange(numbers, i + 2, i + 2 + count),
-                        count);
+                kept.add(numberOf[numbers[i]], Arrays.copyOfRange(numbers, i + 2, i + 2 + count), count);
             }
         }
         return kept;

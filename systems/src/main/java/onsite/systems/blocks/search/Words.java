@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 public final class Words {
     /// Finds one word at a time. `don't` is one word, `java.util` is two. The last `+` never
     /// backtracks. Without it, a text like `a'a'a'a…` would overflow the stack.
-    public static final Pattern WORD =
-            Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}\\p{M}]*(?:['’]\\p{L}+)*+");
+    public static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}\\p{M}]*(?:['’]\\p{L}+)*+");
 
     private Words() {}
 

@@ -68,19 +68,14 @@ public final class Geohash {
             Function<List<Range>, List<T>> load) {
         // Sorting compares each point many times, so compute its distance only once.
         record Near<P>(P point, double meters) {}
-        var found =
-                load.apply(around(center, level)).stream()
-                        .map(each -> new Near<>(each, center.metersTo(position.apply(each))))
-                        .sorted(Comparator.comparingDouble(Near::meters))
-                        .limit(limit)
-                        .toList();
+        var found = load.apply(around(center, level)).stream()
+                .map(each -> new Near<>(each, center.metersTo(position.apply(each))))
+                .sorted(Comparator.comparingDouble(Near::meters))
+                .limit(limit)
+                .toList();
         boolean sure =
-                level == WORLD
-                        || found.size() >= limit
-                                && found.getLast().meters() < metersToBorder(center, level);
-        return sure
-                ? found.stream().map(Near::point).toList()
-                : nearest(center, limit, level - 1, position, load);
+                level == WORLD || found.size() >= limit && found.getLast().meters() < metersToBorder(center, level);
+        return sure ? found.stream().map(Near::point).toList() : nearest(center, limit, level - 1, position, load);
     }
 
     /// Everything outside of [#around] is at least this far away: a cell's height, or its width,

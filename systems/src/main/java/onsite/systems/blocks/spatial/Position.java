@@ -9,8 +9,7 @@ public record Position(double lat, double lon) {
 
     public Position {
         if (!(Math.abs(lat) <= 90 && Math.abs(lon) <= 180)) {
-            throw new IllegalArgumentException(
-                    "lat goes from -90 to 90, and lon from -180 to 180.");
+            throw new IllegalArgumentException("lat goes from -90 to 90, and lon from -180 to 180.");
         }
     }
 

@@ -16,9 +16,7 @@ public final class Trie {
     /// @param popularity how often the word was added
     public record Completion(String word, int popularity) {
         public static final Comparator<Completion> MOST_POPULAR_FIRST =
-                Comparator.comparingInt(Completion::popularity)
-                        .reversed()
-                        .thenComparing(Completion::word);
+                Comparator.comparingInt(Completion::popularity).reversed().thenComparing(Completion::word);
     }
 
     private static final class Node {
@@ -31,8 +29,7 @@ public final class Trie {
         private int popularity;
 
         private boolean beats(Node other) {
-            return popularity > other.popularity
-                    || popularity == other.popularity && word.compareTo(other.word) < 0;
+            return popularity > other.popularity || popularity == other.popularity && word.compareTo(other.word) < 0;
         }
     }
 
@@ -83,6 +80,8 @@ public final class Trie {
                 return List.of();
             }
         }
-        return node.best.stream().map(each -> new Completion(each.word, each.popularity)).toList();
+        return node.best.stream()
+                .map(each -> new Completion(each.word, each.popularity))
+                .toList();
     }
 }

@@ -13,33 +13,25 @@ import onsite.systems.run.SystemGuide;
 /// @param solution Lua
 /// @param explanation of the solution, in Markdown
 public record CachePattern(
-        String slug,
-        String name,
-        String question,
-        String task,
-        String starter,
-        String solution,
-        String explanation) {
+        String slug, String name, String question, String task, String starter, String solution, String explanation) {
     /// The system that these exercises run against.
     public static final String SYSTEM = "distributed-cache";
 
     private static final Pattern SECTION =
-            Pattern.compile(
-                    "(?s)\n## (\\S+): ([^\n]+)\n\n([^\n]+)\n\n(.+?)\n```lua\n(.+?)```\n\n"
-                            + "### Solution\n\n```lua\n(.+?)```\n(.+?)(?=\n## |\\z)");
+            Pattern.compile("(?s)\n## (\\S+): ([^\n]+)\n\n([^\n]+)\n\n(.+?)\n```lua\n(.+?)```\n\n"
+                    + "### Solution\n\n```lua\n(.+?)```\n(.+?)(?=\n## |\\z)");
 
     public static List<CachePattern> all() {
         return SECTION.matcher(file())
                 .results()
-                .map(each ->
-                        new CachePattern(
-                                each.group(1),
-                                each.group(2),
-                                each.group(3),
-                                each.group(4),
-                                each.group(5),
-                                each.group(6),
-                                each.group(7)))
+                .map(each -> new CachePattern(
+                        each.group(1),
+                        each.group(2),
+                        each.group(3),
+                        each.group(4),
+                        each.group(5),
+                        each.group(6),
+                        each.group(7)))
                 .toList();
     }
 

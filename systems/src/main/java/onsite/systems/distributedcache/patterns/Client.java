@@ -32,10 +32,9 @@ final class Client {
     Client(String program, String function, List<Object> arguments) {
         var words = new ArrayList<>(List.of(SECONDS_MAX, program, SERVICES, function));
         arguments.forEach(each -> words.add(each instanceof Number ? "#" + each : each.toString()));
-        name =
-                arguments.stream()
-                        .map(each -> each instanceof Number ? each.toString() : "'" + each + "'")
-                        .collect(Collectors.joining(", ", function + "(", ")"));
+        name = arguments.stream()
+                .map(each -> each instanceof Number ? each.toString() : "'" + each + "'")
+                .collect(Collectors.joining(", ", function + "(", ")"));
         thread = Thread.ofPlatform().daemon().start(() -> run(words));
     }
 
@@ -93,7 +92,8 @@ final class Client {
     }
 
     /// The error that ended it.
-    @Nullable String error() {
+    @Nullable
+    String error() {
         String result = paused.join().result();
         return result.startsWith("-")
                 ? text(result).replaceFirst("^ERR ", "").replaceAll("user_script:(\\d+)", "line $1")
@@ -115,11 +115,9 @@ final class Client {
         return switch (reply.charAt(0)) {
             case '$' -> reply.equals(Reply.none(false)) ? "false" : readable(Reply.value(reply));
             case '*' ->
-                    reply.equals(Reply.noArray(false))
-                            ? "false"
-                            : Reply.elements(reply).stream()
-                                    .map(Client::text)
-                                    .collect(Collectors.joining(", ", "{", "}"));
+                reply.equals(Reply.noArray(false))
+                        ? "false"
+                        : Reply.elements(reply).stream().map(Client::text).collect(Collectors.joining(", ", "{", "}"));
             default -> readable(reply.substring(1).strip());
         };
     }

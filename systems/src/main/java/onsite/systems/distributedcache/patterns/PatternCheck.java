@@ -27,22 +27,21 @@ public final class PatternCheck {
     public static PatternResult run(CachePattern pattern, String program, int port)
             throws IOException, InterruptedException {
         Path result = Files.createTempFile("onsite-pattern", ".json");
-        Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx128m",
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                PatternCheck.class.getName(),
-                                pattern.slug(),
-                                String.valueOf(port),
-                                result.toString())
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx128m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        PatternCheck.class.getName(),
+                        pattern.slug(),
+                        String.valueOf(port),
+                        result.toString())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try {
             try (var input = process.getOutputStream()) {
                 input.write(program.getBytes(StandardCharsets.UTF_8));
@@ -83,13 +82,11 @@ public final class PatternCheck {
             }
             return new PatternResult(Outcome.RIGHT, passed, "", "", List.of());
         } catch (UncheckedIOException e) {
-            return PatternResult.notChecked(
-                    "The cache stopped responding. Start it and try again.");
+            return PatternResult.notChecked("The cache stopped responding. Start it and try again.");
         }
     }
 
-    private static Optional<PatternResult> play(
-            Scenario scenario, Stage stage, List<String> passed) {
+    private static Optional<PatternResult> play(Scenario scenario, Stage stage, List<String> passed) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
                 stage.reset();
@@ -99,18 +96,12 @@ public final class PatternCheck {
                 if (!e.dependsOnTime() || stage.wasQuick()) {
                     String problem = String.valueOf(e.getMessage());
                     return Optional.of(
-                            new PatternResult(
-                                    Outcome.WRONG,
-                                    passed,
-                                    scenario.claim(),
-                                    problem,
-                                    stage.story()));
+                            new PatternResult(Outcome.WRONG, passed, scenario.claim(), problem, stage.story()));
                 }
             }
         }
         return Optional.of(
-                PatternResult.notChecked(
-                        "The cache responded so slowly that keys may have expired too early. Turn off"
-                                + " any load on it and try again."));
+                PatternResult.notChecked("The cache responded so slowly that keys may have expired too early. Turn off"
+                        + " any load on it and try again."));
     }
 }

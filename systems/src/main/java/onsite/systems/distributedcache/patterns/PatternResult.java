@@ -8,8 +8,7 @@ import java.util.List;
 /// @param failed what it should have done next; may be empty
 /// @param problem empty if it's right
 /// @param story the last steps before the problem
-public record PatternResult(
-        Outcome outcome, List<String> passed, String failed, String problem, List<String> story) {
+public record PatternResult(Outcome outcome, List<String> passed, String failed, String problem, List<String> story) {
     public enum Outcome {
         RIGHT,
         WRONG,

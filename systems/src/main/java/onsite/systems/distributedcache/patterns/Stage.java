@@ -142,8 +142,7 @@ final class Stage implements AutoCloseable {
     void expect(String expected, Client client) {
         check(
                 client.result().equals(expected),
-                "%s returned %s instead of %s."
-                        .formatted(client.name(), cut(client.result()), expected));
+                "%s returned %s instead of %s.".formatted(client.name(), cut(client.result()), expected));
     }
 
     /// Calls a function, which has to say yes or no.
@@ -242,9 +241,7 @@ final class Stage implements AutoCloseable {
 
     private void step(Client client) {
         if (++progress(client).steps > STEPS_MAX) {
-            throw new Mistake(
-                    "%s still hasn't returned after %d calls.".formatted(client.name(), STEPS_MAX),
-                    false);
+            throw new Mistake("%s still hasn't returned after %d calls.".formatted(client.name(), STEPS_MAX), false);
         }
         List<String> request = client.request();
         String reply = answer(client, request.getFirst(), request.subList(1, request.size()));
@@ -255,9 +252,7 @@ final class Stage implements AutoCloseable {
 
     private static String describe(List<String> request) {
         var words = new ArrayList<>(request);
-        if (words.size() > 2
-                && words.getFirst().equals("cache")
-                && words.get(1).matches("(?i)EVAL")) {
+        if (words.size() > 2 && words.getFirst().equals("cache") && words.get(1).matches("(?i)EVAL")) {
             words.set(2, "(your script)");
         }
         return Client.readable(String.join(" ", words).replaceFirst("^cache ", ""));
@@ -281,17 +276,14 @@ final class Stage implements AutoCloseable {
         }
         int needed = service.equals("db.set") ? 2 : 1;
         if (words.size() != needed) {
-            return Reply.error(
-                    service + " takes " + (needed == 1 ? "one argument" : "two arguments"));
+            return Reply.error(service + " takes " + (needed == 1 ? "one argument" : "two arguments"));
         }
         String first = words.getFirst();
         switch (service) {
             case "db.get" -> {
                 reads++;
                 progress(client).wakesAt = now + readMillis;
-                return database.containsKey(first)
-                        ? Reply.bulk(database.get(first))
-                        : Reply.none(false);
+                return database.containsKey(first) ? Reply.bulk(database.get(first)) : Reply.none(false);
             }
             case "db.set" -> {
                 if (writesFail) {

@@ -40,20 +40,16 @@ class CacheTest {
         var loads = new AtomicInteger();
         var started = new CountDownLatch(CALLERS);
         try (var callers = Executors.newFixedThreadPool(CALLERS)) {
-            List<Future<Optional<String>>> values =
-                    IntStream.range(0, CALLERS)
-                            .mapToObj(_ ->
-                                    callers.submit(() -> {
-                                        started.countDown();
-                                        return cache.get(
-                                                "popular",
-                                                key -> {
-                                                    loads.incrementAndGet();
-                                                    await(started);
-                                                    return Optional.of(key);
-                                                });
-                                    }))
-                            .toList();
+            List<Future<Optional<String>>> values = IntStream.range(0, CALLERS)
+                    .mapToObj(_ -> callers.submit(() -> {
+                        started.countDown();
+                        return cache.get("popular", key -> {
+                            loads.incrementAndGet();
+                            await(started);
+                            return Optional.of(key);
+                        });
+                    }))
+                    .toList();
             for (var value : values) {
                 assertThat(value.get()).contains("popular");
             }
@@ -64,12 +60,9 @@ class CacheTest {
     @Test
     void aFailedLoadDoesNotBlockTheNextOne() {
         var cache = new Cache<String, String>(2);
-        assertThatThrownBy(() ->
-                        cache.get(
-                                "a",
-                                _ -> {
-                                    throw new IllegalStateException("the database is down");
-                                }))
+        assertThatThrownBy(() -> cache.get("a", _ -> {
+                    throw new IllegalStateException("the database is down");
+                }))
                 .hasMessage("the database is down");
         assertThat(cache.get("a", Optional::of)).contains("a");
     }

@@ -29,8 +29,9 @@ class RingTest {
     void aNewNodeTakesItsShareAndNothingElseMoves() {
         var before = new Ring(List.of(0, 1, 2, 3));
         Ring after = before.with(4);
-        List<String> moved =
-                KEYS.stream().filter(key -> before.owner(key) != after.owner(key)).toList();
+        List<String> moved = KEYS.stream()
+                .filter(key -> before.owner(key) != after.owner(key))
+                .toList();
         assertThat(moved).allMatch(key -> after.owner(key) == 4);
         assertThat((double) moved.size() / KEYS.size()).isCloseTo(1 / 5.0, within(0.06));
     }
@@ -39,8 +40,8 @@ class RingTest {
     void copiesAreOnDifferentNodes() {
         var ring = new Ring(List.of(0, 1, 2));
         assertThat(KEYS)
-                .allSatisfy(
-                        key -> assertThat(ring.owners(key, 2)).doesNotHaveDuplicates().hasSize(2));
+                .allSatisfy(key ->
+                        assertThat(ring.owners(key, 2)).doesNotHaveDuplicates().hasSize(2));
         assertThat(new Ring(List.of(7)).owners("a", 2)).containsExactly(7);
     }
 
@@ -60,8 +61,8 @@ class RingTest {
                 errors.add(Math.pow((double) count * nodes / KEYS.size() - 1, 2));
             }
         }
-        double measured =
-                Math.sqrt(errors.stream().mapToDouble(Double::doubleValue).average().orElseThrow());
+        double measured = Math.sqrt(
+                errors.stream().mapToDouble(Double::doubleValue).average().orElseThrow());
         double theory = Math.sqrt((nodes - 1.0) / (nodes * Ring.POSITIONS + 1.0));
         System.out.printf("Relative deviation: %.4f, in theory %.4f%n", measured, theory);
         assertThat(measured).isCloseTo(theory, within(theory / 10));

@@ -16,13 +16,12 @@ class BatchedCounterTest {
     void countsEachClickOnceWhileOthersSave() {
         var saved = new ConcurrentHashMap<String, Long>();
         var batches = new AtomicInteger();
-        try (var counter =
-                new BatchedCounter(batch -> {
-                    if (batches.incrementAndGet() == 2) {
-                        throw new IllegalStateException("the database is down");
-                    }
-                    batch.forEach((key, count) -> saved.merge(key, count, Long::sum));
-                })) {
+        try (var counter = new BatchedCounter(batch -> {
+            if (batches.incrementAndGet() == 2) {
+                throw new IllegalStateException("the database is down");
+            }
+            batch.forEach((key, count) -> saved.merge(key, count, Long::sum));
+        })) {
             try (var callers = Executors.newFixedThreadPool(CALLERS)) {
                 for (int caller = 0; caller < CALLERS; caller++) {
                     callers.execute(() -> {

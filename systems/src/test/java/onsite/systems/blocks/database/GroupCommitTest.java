@@ -18,14 +18,12 @@ class GroupCommitTest {
         var stored = Collections.synchronizedSet(new HashSet<Integer>());
         var group = new GroupCommit<Integer>(stored::addAll);
         try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
-            var found =
-                    IntStream.range(0, 1_000)
-                            .mapToObj(i ->
-                                    callers.submit(() -> {
-                                        group.store(i);
-                                        return stored.contains(i);
-                                    }))
-                            .toList();
+            var found = IntStream.range(0, 1_000)
+                    .mapToObj(i -> callers.submit(() -> {
+                        group.store(i);
+                        return stored.contains(i);
+                    }))
+                    .toList();
             for (var each : found) {
                 assertThat(each.get()).isTrue();
             }
@@ -37,18 +35,16 @@ class GroupCommitTest {
         var batches = Collections.synchronizedList(new ArrayList<List<Integer>>());
         var begun = new CountDownLatch(1);
         var allWait = new CountDownLatch(1);
-        var group =
-                new GroupCommit<Integer>(batch -> {
-                    batches.add(batch);
-                    begun.countDown();
-                    await(allWait);
-                });
+        var group = new GroupCommit<Integer>(batch -> {
+            batches.add(batch);
+            begun.countDown();
+            await(allWait);
+        });
         Thread first = Thread.ofVirtual().start(() -> group.store(0));
         begun.await();
-        var others =
-                IntStream.rangeClosed(1, 10)
-                        .mapToObj(i -> Thread.ofPlatform().start(() -> group.store(i)))
-                        .toList();
+        var others = IntStream.rangeClosed(1, 10)
+                .mapToObj(i -> Thread.ofPlatform().start(() -> group.store(i)))
+                .toList();
         while (others.stream().anyMatch(each -> each.getState() != Thread.State.WAITING)) {
             Thread.onSpinWait();
         }
@@ -63,10 +59,9 @@ class GroupCommitTest {
 
     @Test
     void callersHearAboutFailures() {
-        var group =
-                new GroupCommit<Integer>(_ -> {
-                    throw new IllegalStateException("disk full");
-                });
+        var group = new GroupCommit<Integer>(_ -> {
+            throw new IllegalStateException("disk full");
+        });
         assertThatThrownBy(() -> group.store(1)).hasMessageContaining("disk full");
     }
 

@@ -21,8 +21,7 @@ class OneWriterTest {
     private static final Sql ADD = new Sql("INSERT INTO numbers VALUES (?)");
 
     @Test
-    void waitingChangesShareACommitAndOneThatFailsIsUndoneAlone(@TempDir Path folder)
-            throws Exception {
+    void waitingChangesShareACommitAndOneThatFailsIsUndoneAlone(@TempDir Path folder) throws Exception {
         var jdbi = Jdbi.create("jdbc:sqlite:" + folder.resolve("data.db"));
         try (var writer = new OneWriter(folder.resolve("lock"));
                 Handle own = jdbi.open();
@@ -34,25 +33,18 @@ class OneWriterTest {
             var changes = new ArrayList<FutureTask<Integer>>();
             for (Handle handle : List.of(first, second, third)) {
                 int number = changes.size() + 1;
-                changes.add(
-                        new FutureTask<>(() ->
-                                writer.write(
-                                        handle,
-                                        db -> {
-                                            used.add(db);
-                                            ADD.execute(db, number);
-                                            ADD.execute(
-                                                    db, number == 2 ? 0 : -number); // 0 is taken
-                                            return number;
-                                        })));
+                changes.add(new FutureTask<>(() -> writer.write(handle, db -> {
+                    used.add(db);
+                    ADD.execute(db, number);
+                    ADD.execute(db, number == 2 ? 0 : -number); // 0 is taken
+                    return number;
+                })));
             }
             // They line up while another change is being written.
-            writer.write(
-                    own,
-                    db -> {
-                        changes.forEach(OneWriterTest::startAndLetWait);
-                        return ADD.execute(db, 0);
-                    });
+            writer.write(own, db -> {
+                changes.forEach(OneWriterTest::startAndLetWait);
+                return ADD.execute(db, 0);
+            });
 
             assertThat(changes.get(0).get()).isEqualTo(1);
             assertThat(changes.get(2).get()).isEqualTo(3);

@@ -14,6 +14,7 @@ class RedisTest {
         EventLoopGroup threads = provider.allocate(Transports.eventLoopGroupClass());
         provider.release(threads, 0, 0, TimeUnit.SECONDS).get();
         assertThat(threads.isShuttingDown()).isFalse();
-        assertThat(threads.submit(() -> Thread.currentThread().isDaemon()).get()).isTrue();
+        assertThat(threads.submit(() -> Thread.currentThread().isDaemon()).get())
+                .isTrue();
     }
 }

@@ -26,10 +26,9 @@ class SqlTest {
             one.write(db -> db.execute("CREATE TABLE pairs (k INTEGER PRIMARY KEY, v INTEGER)"));
             for (int round = 0; round < 300; round++) {
                 Database writer = random.nextBoolean() ? one : other;
-                var rows =
-                        Stream.generate(() -> List.of(random.nextInt(200), random.nextInt()))
-                                .limit(random.nextInt(4))
-                                .toList();
+                var rows = Stream.generate(() -> List.of(random.nextInt(200), random.nextInt()))
+                        .limit(random.nextInt(4))
+                        .toList();
                 writer.write(db -> put.executeAll(db, rows));
                 rows.forEach(row -> expected.put(row.get(0), row.get(1)));
                 int key = random.nextInt(200);
@@ -40,12 +39,10 @@ class SqlTest {
                             .isInstanceOf(JdbiException.class);
                 }
                 // More different statements than a connection keeps
-                var values =
-                        new Sql(
-                                "SELECT v FROM pairs WHERE k >= ? ORDER BY k -- "
-                                        + random.nextInt(50));
+                var values = new Sql("SELECT v FROM pairs WHERE k >= ? ORDER BY k -- " + random.nextInt(50));
                 List<Integer> found = one.read(db -> values.list(db, row -> row.getInt(1), key));
-                assertThat(found).containsExactlyElementsOf(expected.tailMap(key).values());
+                assertThat(found)
+                        .containsExactlyElementsOf(expected.tailMap(key).values());
             }
         }
     }

@@ -20,18 +20,14 @@ class CallerTest {
     private final Set<Integer> connections = ConcurrentHashMap.newKeySet();
 
     private Javalin echo(int port) {
-        return JsonServer.start(
-                port,
-                routes -> {
-                    routes.post(
-                            "/echo",
-                            http -> {
-                                connections.add(http.req().getRemotePort());
-                                http.result(http.bodyAsBytes()); // in chunks, if it's long
-                            });
-                    routes.put("/nothing", http -> http.status(204));
-                    routes.get("/key", http -> http.result(String.valueOf(http.header("Key"))));
-                });
+        return JsonServer.start(port, routes -> {
+            routes.post("/echo", http -> {
+                connections.add(http.req().getRemotePort());
+                http.result(http.bodyAsBytes()); // in chunks, if it's long
+            });
+            routes.put("/nothing", http -> http.status(204));
+            routes.get("/key", http -> http.result(String.valueOf(http.header("Key"))));
+        });
     }
 
     @Test

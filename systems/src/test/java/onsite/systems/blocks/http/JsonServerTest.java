@@ -13,22 +13,15 @@ import org.junit.jupiter.api.Test;
 class JsonServerTest {
     @Test
     void callersAlwaysGetASentence() throws Exception {
-        var server =
-                JsonServer.start(
-                        0,
-                        routes ->
-                                routes.get(
-                                        "/broken",
-                                        _ -> {
-                                            throw new IllegalStateException("no database");
-                                        }));
+        var server = JsonServer.start(
+                0,
+                routes -> routes.get("/broken", _ -> {
+                    throw new IllegalStateException("no database");
+                }));
         try (var http = HttpClient.newHttpClient()) {
             for (String path : new String[] {"/broken", "/unknown"}) {
                 var address = URI.create("http://127.0.0.1:" + server.port() + path);
-                var response =
-                        http.send(
-                                HttpRequest.newBuilder(address).build(),
-                                HttpResponse.BodyHandlers.ofString());
+                var response = http.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
                 assertThat(response.statusCode()).isEqualTo(path.equals("/broken") ? 500 : 404);
                 assertThat(response.body()).startsWith("{\"error\":\"").doesNotContain("database");
             }
@@ -39,16 +32,11 @@ class JsonServerTest {
 
     @Test
     void headAnswersLikeGetAnd405ListsTheMethods() throws Exception {
-        var server =
-                JsonServer.start(
-                        0,
-                        routes -> {
-                            routes.get(
-                                    "/orders/{id}",
-                                    http -> http.status(203).json(new Order("tea", 2)));
-                            routes.put("/orders/{id}", _ -> {});
-                            routes.post("/orders", _ -> {});
-                        });
+        var server = JsonServer.start(0, routes -> {
+            routes.get("/orders/{id}", http -> http.status(203).json(new Order("tea", 2)));
+            routes.put("/orders/{id}", _ -> {});
+            routes.post("/orders", _ -> {});
+        });
         try (var http = HttpClient.newHttpClient()) {
             var get = send(http, "GET", server.port(), "/orders/1");
             var head = send(http, "HEAD", server.port(), "/orders/1");
@@ -59,8 +47,10 @@ class JsonServerTest {
                         .isPresent()
                         .isEqualTo(get.headers().firstValue(name));
             }
-            assertThat(send(http, "HEAD", server.port(), "/unknown").statusCode()).isEqualTo(404);
-            assertThat(send(http, "HEAD", server.port(), "/orders").statusCode()).isEqualTo(405);
+            assertThat(send(http, "HEAD", server.port(), "/unknown").statusCode())
+                    .isEqualTo(404);
+            assertThat(send(http, "HEAD", server.port(), "/orders").statusCode())
+                    .isEqualTo(405);
 
             var wrong = send(http, "DELETE", server.port(), "/orders/1");
             assertThat(wrong.statusCode()).isEqualTo(405);
@@ -71,8 +61,7 @@ class JsonServerTest {
         }
     }
 
-    private static HttpResponse<String> send(HttpClient http, String method, int port, String path)
-            throws Exception {
+    private static HttpResponse<String> send(HttpClient http, String method, int port, String path) throws Exception {
         return http.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                         .method(method, HttpRequest.BodyPublishers.noBody())
@@ -82,16 +71,11 @@ class JsonServerTest {
 
     @Test
     void whatIsDownIsA503() throws Exception {
-        var server =
-                JsonServer.start(
-                        0,
-                        routes ->
-                                routes.get(
-                                        "/",
-                                        _ -> {
-                                            throw new IllegalStateException(
-                                                    new Unavailable("The database is down."));
-                                        }));
+        var server = JsonServer.start(
+                0,
+                routes -> routes.get("/", _ -> {
+                    throw new IllegalStateException(new Unavailable("The database is down."));
+                }));
         try (var http = HttpClient.newHttpClient()) {
             var response = send(http, "GET", server.port(), "/");
             assertThat(response.statusCode()).isEqualTo(503);
@@ -106,30 +90,22 @@ class JsonServerTest {
 
     @Test
     void refusesWrongTypes() throws Exception {
-        var server =
-                JsonServer.start(
-                        0,
-                        routes ->
-                                routes.post(
-                                        "/orders",
-                                        http -> http.json(JsonServer.read(http, Order.class))));
+        var server = JsonServer.start(
+                0, routes -> routes.post("/orders", http -> http.json(JsonServer.read(http, Order.class))));
         try (var http = HttpClient.newHttpClient()) {
             var address = URI.create("http://127.0.0.1:" + server.port() + "/orders");
-            for (String order :
-                    new String[] {
-                        "{\"item\": \"tea\", \"count\": 2}",
-                        "{\"item\": 5, \"count\": 2}",
-                        "{\"item\": true, \"count\": 2}",
-                        "{\"item\": \"tea\", \"count\": \"2\"}",
-                        "{\"item\": \"tea\", \"count\": 2.5}",
-                        "{\"item\": \"tea\", \"count\": 99999999999}",
-                        "{\"item\": \"tea\", \"count\": 2} and more"
-                    }) {
+            for (String order : new String[] {
+                "{\"item\": \"tea\", \"count\": 2}",
+                "{\"item\": 5, \"count\": 2}",
+                "{\"item\": true, \"count\": 2}",
+                "{\"item\": \"tea\", \"count\": \"2\"}",
+                "{\"item\": \"tea\", \"count\": 2.5}",
+                "{\"item\": \"tea\", \"count\": 99999999999}",
+                "{\"item\": \"tea\", \"count\": 2} and more"
+            }) {
                 var body = HttpRequest.BodyPublishers.ofString(order);
-                var response =
-                        http.send(
-                                HttpRequest.newBuilder(address).POST(body).build(),
-                                HttpResponse.BodyHandlers.ofString());
+                var response = http.send(
+                        HttpRequest.newBuilder(address).POST(body).build(), HttpResponse.BodyHandlers.ofString());
                 assertThat(response.statusCode())
                         .as(order)
                         .isEqualTo(order.equals("{\"item\": \"tea\", \"count\": 2}") ? 200 : 400);
@@ -144,7 +120,8 @@ class JsonServerTest {
     void refusesTheZeroCharacter() {
         assertThatThrownBy(() -> JsonServer.storable("{\"text\": \"a\\u0000b\"}"))
                 .hasMessage("Text can't contain the character U+0000.");
-        assertThatThrownBy(() -> JsonServer.storable("{\"text\": \"\\\\\\u0000\"}")).isNotNull();
+        assertThatThrownBy(() -> JsonServer.storable("{\"text\": \"\\\\\\u0000\"}"))
+                .isNotNull();
         String backslash = "{\"text\": \"\\\\u0000\"}";
         assertThat(JsonServer.storable(backslash)).isEqualTo(backslash);
     }

@@ -14,24 +14,19 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TextSocketTest {
     /// Sends a ping and then each text back. Long ones come in several frames.
-    private final Javalin server =
-            JsonServer.start(
-                    0,
-                    routes ->
-                            routes.ws(
-                                    "/echo",
-                                    socket -> {
-                                        socket.onConnect(client ->
-                                                client.session.setMaxTextMessageSize(1 << 20));
-                                        socket.onMessage(client -> {
-                                            if (client.message().equals("bye")) {
-                                                client.closeSession();
-                                            } else {
-                                                client.sendPing();
-                                                client.send(client.message());
-                                            }
-                                        });
-                                    }));
+    private final Javalin server = JsonServer.start(
+            0,
+            routes -> routes.ws("/echo", socket -> {
+                socket.onConnect(client -> client.session.setMaxTextMessageSize(1 << 20));
+                socket.onMessage(client -> {
+                    if (client.message().equals("bye")) {
+                        client.closeSession();
+                    } else {
+                        client.sendPing();
+                        client.send(client.message());
+                    }
+                });
+            }));
 
     @AfterEach
     void stop() {
@@ -47,8 +42,8 @@ class TextSocketTest {
                 assertThat(socket.read()).isEqualTo("x".repeat(bytes));
             }
             for (int i = 0; i < 50; i++) {
-                int[] letters =
-                        random.ints(random.nextInt(1 << random.nextInt(17)), 1, 0x3000).toArray();
+                int[] letters = random.ints(random.nextInt(1 << random.nextInt(17)), 1, 0x3000)
+                        .toArray();
                 String text = new String(letters, 0, letters.length);
                 socket.send(text);
                 assertThat(socket.read()).isEqualTo(text);
@@ -60,7 +55,6 @@ class TextSocketTest {
 
     @Test
     void saysWhyTheServerRefuses() {
-        assertThatThrownBy(() -> new TextSocket(server.port(), "/nowhere"))
-                .hasMessageContaining("404");
+        assertThatThrownBy(() -> new TextSocket(server.port(), "/nowhere")).hasMessageContaining("404");
     }
 }

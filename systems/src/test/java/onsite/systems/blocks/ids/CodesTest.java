@@ -29,7 +29,6 @@ class CodesTest {
 
     @Test
     void anotherSecretGivesOtherCodes() {
-        assertThat(new Codes(SECRET, 0, 0).next())
-                .isNotEqualTo(new Codes(new byte[] {4}, 0, 0).next());
+        assertThat(new Codes(SECRET, 0, 0).next()).isNotEqualTo(new Codes(new byte[] {4}, 0, 0).next());
     }
 }

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void halfALineFromACrashIsDropped() throws IOException {

@@ -40,7 +40,9 @@ class JobQueueTest {
         }
     }
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private final Watch watch = new Watch();
     private Database database;
     private JobQueue queue;
@@ -60,16 +62,13 @@ class JobQueueTest {
     void aJobGoesToOneWorkerOnly() throws Exception {
         queue.add("batch", IntStream.range(0, 20).mapToObj(i -> "job" + i).toList());
         try (var workers = Executors.newVirtualThreadPerTaskExecutor()) {
-            var taken =
-                    IntStream.range(0, 8)
-                            .mapToObj(_ ->
-                                    workers.submit(() ->
-                                            IntStream.range(0, 20)
-                                                    .mapToObj(_ -> queue.take())
-                                                    .flatMap(Optional::stream)
-                                                    .map(JobQueue.Job::name)
-                                                    .toList()))
-                            .toList();
+            var taken = IntStream.range(0, 8)
+                    .mapToObj(_ -> workers.submit(() -> IntStream.range(0, 20)
+                            .mapToObj(_ -> queue.take())
+                            .flatMap(Optional::stream)
+                            .map(JobQueue.Job::name)
+                            .toList()))
+                    .toList();
             var names = new ArrayList<String>();
             for (var worker : taken) {
                 names.addAll(worker.get());
@@ -97,9 +96,7 @@ class JobQueueTest {
 
         queue.add("batch", List.of("job"));
         assertThat(queue.take()).as("added again").isEmpty();
-        assertThat(queue.jobs("batch"))
-                .extracting(JobQueue.Job::state)
-                .containsExactly(JobQueue.State.DONE);
+        assertThat(queue.jobs("batch")).extracting(JobQueue.Job::state).containsExactly(JobQueue.State.DONE);
     }
 
     @Test
@@ -108,9 +105,7 @@ class JobQueueTest {
         while (queue.take().isPresent()) {
             pass(Duration.ofMinutes(1));
         }
-        assertThat(queue.jobs("batch"))
-                .extracting(JobQueue.Job::state)
-                .containsExactly(JobQueue.State.FAILED);
+        assertThat(queue.jobs("batch")).extracting(JobQueue.Job::state).containsExactly(JobQueue.State.FAILED);
     }
 
     private void pass(Duration time) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RabbitJobQueueTest {
     private final String name = "test-" + UUID.randomUUID();
-    @TempDir private Path folder;
+
+    @TempDir
+    private Path folder;
+
     private Database database;
 
     @BeforeEach
@@ -65,9 +68,7 @@ class RabbitJobQueueTest {
             assertThat(again.attempt()).isEqualTo(2);
             assertThat(second.renew(begun)).as("the first attempt").isFalse();
             assertThat(second.finish(again, State.DONE)).isTrue();
-            assertThat(second.jobs("batch"))
-                    .extracting(JobQueue.Job::state)
-                    .containsExactly(State.DONE);
+            assertThat(second.jobs("batch")).extracting(JobQueue.Job::state).containsExactly(State.DONE);
         }
     }
 
@@ -89,8 +90,7 @@ class RabbitJobQueueTest {
             while (worker.jobs("batch").getFirst().state() == State.OPEN) {
                 worker.take();
             }
-            assertThat(worker.jobs("batch").getFirst())
-                    .isEqualTo(new JobQueue.Job("batch", "poison", State.FAILED, 3));
+            assertThat(worker.jobs("batch").getFirst()).isEqualTo(new JobQueue.Job("batch", "poison", State.FAILED, 3));
         }
     }
 }

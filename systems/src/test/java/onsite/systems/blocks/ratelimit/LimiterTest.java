@@ -25,27 +25,22 @@ class LimiterTest {
     void tokenBucketDecidesLikeBucket4j(String text) {
         var limit = Limit.parse(text);
         var clock = new AtomicLong(1_800_000_000_000L);
-        var theirs =
-                Bucket.builder()
-                        .addLimit(bandwidth ->
-                                bandwidth
-                                        .capacity(limit.requests())
-                                        .refillGreedy(
-                                                limit.requests(),
-                                                Duration.ofMillis(limit.periodMillis())))
-                        .withCustomTimePrecision(
-                                new TimeMeter() {
-                                    @Override
-                                    public long currentTimeNanos() {
-                                        return clock.get() * 1_000_000;
-                                    }
+        var theirs = Bucket.builder()
+                .addLimit(bandwidth -> bandwidth
+                        .capacity(limit.requests())
+                        .refillGreedy(limit.requests(), Duration.ofMillis(limit.periodMillis())))
+                .withCustomTimePrecision(new TimeMeter() {
+                    @Override
+                    public long currentTimeNanos() {
+                        return clock.get() * 1_000_000;
+                    }
 
-                                    @Override
-                                    public boolean isWallClockBased() {
-                                        return true;
-                                    }
-                                })
-                        .build();
+                    @Override
+                    public boolean isWallClockBased() {
+                        return true;
+                    }
+                })
+                .build();
         var ours = new Client(new TokenBucket(limit));
         var random = new SplittableRandom(1);
         long pauseMax = Math.max(2, 3 * limit.periodMillis() / limit.requests());

@@ -21,20 +21,22 @@ class InlineTest {
 
     private String quoted(String word) {
         return word.chars()
-                .mapToObj(each ->
-                        random.nextBoolean()
-                                ? "\\x%02x".formatted(each)
-                                : (each == '"' || each == '\\' ? "\\" : "") + (char) each)
+                .mapToObj(each -> random.nextBoolean()
+                        ? "\\x%02x".formatted(each)
+                        : (each == '"' || each == '\\' ? "\\" : "") + (char) each)
                 .collect(Collectors.joining("", "\"", "\""));
     }
 
     @Test
     void anyWordsSurviveQuotingAndAnUnfinishedQuoteIsRefused() {
         for (int i = 0; i < 2_000; i++) {
-            List<String> words = Stream.generate(this::text).limit(1 + random.nextInt(3)).toList();
+            List<String> words =
+                    Stream.generate(this::text).limit(1 + random.nextInt(3)).toList();
             String line = words.stream().map(this::quoted).collect(Collectors.joining("  "));
             assertThat(Inline.words(line)).as(line).contains(words);
-            assertThat(Inline.words(line.substring(0, line.length() - 1))).as(line).isEmpty();
+            assertThat(Inline.words(line.substring(0, line.length() - 1)))
+                    .as(line)
+                    .isEmpty();
             assertThat(Inline.words(line + "a")).as(line).isEmpty();
             assertThat(Inline.words(text() + text())).isNotNull(); // and nothing throws
         }

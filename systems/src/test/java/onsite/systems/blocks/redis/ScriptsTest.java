@@ -44,8 +44,7 @@ class ScriptsTest {
     @Test
     void compiledCodeIsRefused() {
         assertThat(eval("\33Lua")).contains("compiled code is not accepted");
-        assertThat(eval("return type(string.dump) .. type(('').dump)"))
-                .isEqualTo(Reply.bulk("nilnil"));
+        assertThat(eval("return type(string.dump) .. type(('').dump)")).isEqualTo(Reply.bulk("nilnil"));
     }
 
     @Test
@@ -67,21 +66,19 @@ class ScriptsTest {
                 "local t = {} for i = 1, 40 do t = {t, t} end return t"
             })
     void aScriptThatNeverEndsIsStopped(String script) {
-        assertThat(eval("redis.call('set', KEYS[1], 1) " + script))
-                .startsWith("-ERR the script was stopped: ");
+        assertThat(eval("redis.call('set', KEYS[1], 1) " + script)).startsWith("-ERR the script was stopped: ");
         assertThat(transaction.changes()).containsExactly(List.of("set", "key", "1"));
         assertThat(eval("return redis.call('incr', KEYS[1])")).isEqualTo(Reply.number(2));
     }
 
     @Test
     void oddScriptsGetAnError() {
-        for (String script :
-                List.of(
-                        "local function f() return 1 + f() end return f()",
-                        "local t = {} t[1] = t return t",
-                        "error({})",
-                        "return redis.call('eval', 'return 1', 0)",
-                        "return {map = {}}")) {
+        for (String script : List.of(
+                "local function f() return 1 + f() end return f()",
+                "local t = {} t[1] = t return t",
+                "error({})",
+                "return redis.call('eval', 'return 1', 0)",
+                "return {map = {}}")) {
             assertThat(eval(script)).as(script).startsWith("-ERR").hasLineCount(1);
         }
     }

@@ -14,11 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class CircuitBreakerTest {
     private volatile Instant now = Instant.EPOCH;
-    private final CircuitBreaker breaker =
-            new CircuitBreaker(
-                    new CircuitBreaker.Settings(
-                            3, Duration.ofSeconds(10), Duration.ofSeconds(5), 2),
-                    () -> now);
+    private final CircuitBreaker breaker = new CircuitBreaker(
+            new CircuitBreaker.Settings(3, Duration.ofSeconds(10), Duration.ofSeconds(5), 2), () -> now);
 
     private void pass(int seconds) {
         now = now.plusSeconds(seconds);
@@ -83,8 +80,7 @@ class CircuitBreakerTest {
         open();
         pass(5);
         try (var callers = Executors.newFixedThreadPool(8)) {
-            List<Callable<Optional<CircuitBreaker.Call>>> calls =
-                    Collections.nCopies(200, breaker::begin);
+            List<Callable<Optional<CircuitBreaker.Call>>> calls = Collections.nCopies(200, breaker::begin);
             var begun = callers.invokeAll(calls);
             int allowed = 0;
             for (var each : begun) {

@@ -41,8 +41,7 @@ class InvertedIndexTest {
         IntStream.range(0, 500).forEach(i -> put("" + i, "word " + "filler ".repeat(i % 250)));
         var matches = search("word", 3);
         assertThat(matches.total()).isEqualTo(500);
-        assertThat(matches.hits().stream().map(InvertedIndex.Hit::id))
-                .containsExactly("0", "250", "1");
+        assertThat(matches.hits().stream().map(InvertedIndex.Hit::id)).containsExactly("0", "250", "1");
     }
 
     private void put(String id, String text) {
@@ -60,8 +59,7 @@ class InvertedIndexTest {
 
     @Test
     void splitsTextsOfAnyShape() {
-        assertThat(Words.of("Don't use java.util's maps"))
-                .containsExactly("don't", "use", "java", "util's", "maps");
+        assertThat(Words.of("Don't use java.util's maps")).containsExactly("don't", "use", "java", "util's", "maps");
         assertThat(Words.of("a" + "'a".repeat(400_000))).hasSize(1);
     }
 }

@@ -17,35 +17,23 @@ class GeohashTest {
 
     /// A city, the date line, both poles, and points all over the world.
     @ParameterizedTest
-    @CsvSource({
-        "52.5, 13.4, 0.2",
-        "0, 180, 1",
-        "-17, -180, 5",
-        "90, 0, 3",
-        "-89.9, 70, 2",
-        "0, 0, 90"
-    })
+    @CsvSource({"52.5, 13.4, 0.2", "0, 180, 1", "-17, -180, 5", "90, 0, 3", "-89.9, 70, 2", "0, 0, 90"})
     void findsTheSamePointsAsABruteForceSearch(double lat, double lon, double size) {
         var random = new Random(SEED);
-        var points = Stream.generate(() -> near(random, lat, lon, size)).limit(1_000).toList();
+        var points =
+                Stream.generate(() -> near(random, lat, lon, size)).limit(1_000).toList();
         var index = new TreeMap<Long, Position>();
         points.forEach(point -> index.put(Geohash.of(point), point));
         for (int i = 0; i < 100; i++) {
             Position center = near(random, lat, lon, size);
             int limit = 1 + random.nextInt(20);
-            assertThat(
-                            Geohash.nearest(
-                                    center,
-                                    limit,
-                                    Geohash.SMALL,
-                                    position -> position,
-                                    cells -> inside(index, cells)))
+            assertThat(Geohash.nearest(
+                            center, limit, Geohash.SMALL, position -> position, cells -> inside(index, cells)))
                     .as("the %d points nearest to %s", limit, center)
-                    .isEqualTo(
-                            points.stream()
-                                    .sorted(Comparator.comparingDouble(center::metersTo))
-                                    .limit(limit)
-                                    .toList());
+                    .isEqualTo(points.stream()
+                            .sorted(Comparator.comparingDouble(center::metersTo))
+                            .limit(limit)
+                            .toList());
         }
     }
 
@@ -66,15 +54,12 @@ class GeohashTest {
     private static Position near(Random random, double lat, double lon, double size) {
         double y = lat + (random.nextDouble() * 2 - 1) * size;
         double x = lon + (random.nextDouble() * 2 - 1) * size;
-        return new Position(
-                Math.abs(y) > 90 ? Math.signum(y) * 180 - y : y, Math.IEEEremainder(x, 360));
+        return new Position(Math.abs(y) > 90 ? Math.signum(y) * 180 - y : y, Math.IEEEremainder(x, 360));
     }
 
-    private static List<Position> inside(
-            NavigableMap<Long, Position> index, List<Geohash.Range> cells) {
+    private static List<Position> inside(NavigableMap<Long, Position> index, List<Geohash.Range> cells) {
         return cells.stream()
-                .flatMap(cell ->
-                        index.subMap(cell.first(), true, cell.last(), true).values().stream())
+                .flatMap(cell -> index.subMap(cell.first(), true, cell.last(), true).values().stream())
                 .toList();
     }
 }

@@ -21,13 +21,12 @@ class TrieTest {
             popularity.merge(word.toString(), 1, Integer::sum);
         }
         for (String prefix : new String[] {"", "a", "bc", "cab", "abcab", "d"}) {
-            var expected =
-                    popularity.entrySet().stream()
-                            .filter(each -> each.getKey().startsWith(prefix))
-                            .map(each -> new Trie.Completion(each.getKey(), each.getValue()))
-                            .sorted(Trie.Completion.MOST_POPULAR_FIRST)
-                            .limit(Trie.COMPLETIONS)
-                            .toList();
+            var expected = popularity.entrySet().stream()
+                    .filter(each -> each.getKey().startsWith(prefix))
+                    .map(each -> new Trie.Completion(each.getKey(), each.getValue()))
+                    .sorted(Trie.Completion.MOST_POPULAR_FIRST)
+                    .limit(Trie.COMPLETIONS)
+                    .toList();
             assertThat(trie.complete(prefix)).as(prefix).isEqualTo(expected);
         }
     }

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 class PatternCheckTest {
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static RunningSystem system;
 
     @BeforeAll
@@ -40,49 +42,33 @@ class PatternCheckTest {
     Stream<DynamicTest> everySolutionPassesAndEveryStarterFails() {
         assertThat(CachePattern.all()).hasSize(10);
         return CachePattern.all().stream()
-                .map(pattern ->
-                        DynamicTest.dynamicTest(
-                                pattern.slug(),
-                                () -> {
-                                    PatternResult solved =
-                                            check(pattern.slug(), pattern.solution());
-                                    assertThat(solved.outcome())
-                                            .as("%s", solved)
-                                            .isEqualTo(Outcome.RIGHT);
-                                    PatternResult started =
-                                            check(pattern.slug(), pattern.starter());
-                                    assertThat(started.outcome()).isEqualTo(Outcome.WRONG);
-                                    assertThat(started.problem()).doesNotContain("failed:");
-                                }));
+                .map(pattern -> DynamicTest.dynamicTest(pattern.slug(), () -> {
+                    PatternResult solved = check(pattern.slug(), pattern.solution());
+                    assertThat(solved.outcome()).as("%s", solved).isEqualTo(Outcome.RIGHT);
+                    PatternResult started = check(pattern.slug(), pattern.starter());
+                    assertThat(started.outcome()).isEqualTo(Outcome.WRONG);
+                    assertThat(started.problem()).doesNotContain("failed:");
+                }));
     }
 
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> otherSolutionsGetTheVerdictTheyDeserve() throws IOException {
-        Path file =
-                Path.of("src/test/resources/onsite/systems/distributedcache/other-solutions.lua");
-        return Stream.of(Files.readString(file).split("\n--- "))
-                .skip(1)
-                .map(section -> {
-                    List<String> head =
-                            List.of(section.lines().findFirst().orElseThrow().split(" \\| "));
-                    String solution = CachePattern.find(head.get(0)).orElseThrow().solution();
-                    return DynamicTest.dynamicTest(
-                            head.toString(),
-                            () -> {
-                                PatternResult result =
-                                        check(head.get(0), solution + "--" + section);
-                                if (head.get(2).equals("right")) {
-                                    assertThat(result.outcome())
-                                            .as("%s", result)
-                                            .isEqualTo(Outcome.RIGHT);
-                                } else {
-                                    assertThat(result.outcome()).isEqualTo(Outcome.WRONG);
-                                    assertThat(result.failed() + " " + result.problem())
-                                            .contains(head.get(2));
-                                }
-                            });
-                });
+        Path file = Path.of("src/test/resources/onsite/systems/distributedcache/other-solutions.lua");
+        return Stream.of(Files.readString(file).split("\n--- ")).skip(1).map(section -> {
+            List<String> head =
+                    List.of(section.lines().findFirst().orElseThrow().split(" \\| "));
+            String solution = CachePattern.find(head.get(0)).orElseThrow().solution();
+            return DynamicTest.dynamicTest(head.toString(), () -> {
+                PatternResult result = check(head.get(0), solution + "--" + section);
+                if (head.get(2).equals("right")) {
+                    assertThat(result.outcome()).as("%s", result).isEqualTo(Outcome.RIGHT);
+                } else {
+                    assertThat(result.outcome()).isEqualTo(Outcome.WRONG);
+                    assertThat(result.failed() + " " + result.problem()).contains(head.get(2));
+                }
+            });
+        });
     }
 
     @Test
@@ -90,8 +76,7 @@ class PatternCheckTest {
         CachePattern lock = CachePattern.find("lock").orElseThrow();
         PatternResult result =
                 PatternCheck.run(lock, lock.starter(), system.serverPorts().getLast());
-        assertThat(result.problem())
-                .isEqualTo("acquire('report', 'C') returned true instead of false.");
+        assertThat(result.problem()).isEqualTo("acquire('report', 'C') returned true instead of false.");
         assertThat(result.story()).contains("Request 4: DEL lock:report → 1");
     }
 
@@ -100,12 +85,11 @@ class PatternCheckTest {
         try (RunningSystem dead = Caches.start(folder.resolve("dead"), 1)) {
             dead.kill(0);
             CachePattern counter = CachePattern.find("counter").orElseThrow();
-            assertThat(
-                            PatternCheck.here(
-                                            "counter",
-                                            counter.solution(),
-                                            dead.serverPorts().getFirst())
-                                    .outcome())
+            assertThat(PatternCheck.here(
+                                    "counter",
+                                    counter.solution(),
+                                    dead.serverPorts().getFirst())
+                            .outcome())
                     .isEqualTo(Outcome.NOT_CHECKED);
         }
     }

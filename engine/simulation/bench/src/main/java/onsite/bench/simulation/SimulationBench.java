@@ -31,34 +31,23 @@ public final class SimulationBench {
         print("simulator", "events a second", "mean wait");
         queue("plain loop", SimulationBench::plainLoop);
         queue("SSJ 3.3.1", requests -> new SsjQueue(LOAD).meanWait(requests));
-        Architecture queue =
-                read(
-                        """
+        Architecture queue = read("""
                         load: {rate: %s/s}
                         run: {warmup: 0s, duration: %.0fs}
                         entry: api
                         components: {api: {servers: 1, service: exponential 1s}}
-                        """
-                                .formatted(LOAD, Math.min(2_500_000, REQUESTS / LOAD)));
+                        """.formatted(LOAD, Math.min(2_500_000, REQUESTS / LOAD)));
         double fast = onsite("Onsite", queue, "api");
-        double real =
-                onsite(
-                        "Onsite, a news feed",
-                        read(Files.readString(designs.resolve("news-feed/reference.yaml"))),
-                        "feed");
+        double real = onsite(
+                "Onsite, a news feed", read(Files.readString(designs.resolve("news-feed/reference.yaml"))), "feed");
         System.out.printf(
-                Locale.ROOT,
-                "%nThe bar is %.0f million: %s.%n",
-                BAR,
-                Math.min(fast, real) >= BAR ? "held" : "missed");
+                Locale.ROOT, "%nThe bar is %.0f million: %s.%n", BAR, Math.min(fast, real) >= BAR ? "held" : "missed");
     }
 
     private static Architecture read(String yaml) {
-        return ArchitectureFile.read(
-                        yaml,
-                        (line, sentence) -> {
-                            throw new IllegalArgumentException(line + ": " + sentence);
-                        })
+        return ArchitectureFile.read(yaml, (line, sentence) -> {
+                    throw new IllegalArgumentException(line + ": " + sentence);
+                })
                 .orElseThrow();
     }
 

@@ -22,32 +22,30 @@ final class SsjQueue {
     }
 
     double meanWait(long requests) {
-        var departure =
-                new Event(simulator) {
-                    @Override
-                    public void actions() {
-                        busy = !waiting.isEmpty();
-                        if (busy) {
-                            start(waiting.remove(), this);
-                        }
-                    }
-                };
-        var arrival =
-                new Event(simulator) {
-                    @Override
-                    public void actions() {
-                        schedule(pause.nextDouble());
-                        if (busy) {
-                            waiting.add(simulator.time());
-                        } else {
-                            busy = true;
-                            start(simulator.time(), departure);
-                        }
-                        if (served >= requests) {
-                            simulator.stop();
-                        }
-                    }
-                };
+        var departure = new Event(simulator) {
+            @Override
+            public void actions() {
+                busy = !waiting.isEmpty();
+                if (busy) {
+                    start(waiting.remove(), this);
+                }
+            }
+        };
+        var arrival = new Event(simulator) {
+            @Override
+            public void actions() {
+                schedule(pause.nextDouble());
+                if (busy) {
+                    waiting.add(simulator.time());
+                } else {
+                    busy = true;
+                    start(simulator.time(), departure);
+                }
+                if (served >= requests) {
+                    simulator.stop();
+                }
+            }
+        };
         simulator.init();
         arrival.schedule(pause.nextDouble());
         simulator.start();
