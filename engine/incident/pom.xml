@@ -16,16 +16,4 @@
     <!-- The shop runs with its jar. -->
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><scope>runtime</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <!-- Candidates read the shop, which is a resource because it compiles with the edits of a drill. -->
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration>
-          <java><includes><include>src/**/*.java</include></includes></java>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -37,25 +37,30 @@ final class BankCertificate implements X509TrustManager {
                 copy().checkValidity();
             }
         } catch (CertificateException e) {
-            throw new javax.net.ssl.SSLHandshakeException("Validity check failed: " + e.getMessage(), e);
+            throw new javax.net.ssl.SSLHandshakeException(
+                    "Validity check failed: " + e.getMessage(), e);
         }
     }
 
     private X509Certificate copy() throws CertificateException {
         byte[] encoded = Base64.getDecoder().decode(settings.text("certificate"));
         return (X509Certificate)
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificate(new ByteArrayInputStream(encoded));
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        if (settings.isOn("verification") && !chain[0].getPublicKey().equals(copy().getPublicKey())) {
+    public void checkServerTrusted(X509Certificate[] chain, String type)
+            throws CertificateException {
+        if (settings.isOn("verification")
+                && !chain[0].getPublicKey().equals(copy().getPublicKey())) {
             throw new CertificateException("This isn't the bank's key");
         }
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    public void checkClientTrusted(X509Certificate[] chain, String type)
+            throws CertificateException {
         throw new CertificateException("Payments is never the server here");
     }
 

@@ -64,7 +64,8 @@ final class Database {
         try {
             while (used >= size()) {
                 if (end - System.nanoTime() <= 0) {
-                    throw new SQLException("No connection is available after " + WAIT_MILLIS + " ms");
+                    throw new SQLException(
+                            "No connection is available after " + WAIT_MILLIS + " ms");
                 }
                 TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
             }
@@ -116,7 +117,8 @@ final class Database {
         Map<String, String> one(String sql, Object... values) throws SQLException {
             var rows = run(sql, values);
             if (rows.size() != 1) {
-                throw new SQLException("Expected one row, but found " + (rows.isEmpty() ? "none" : rows.size()));
+                throw new SQLException(
+                        "Expected one row, but found " + (rows.isEmpty() ? "none" : rows.size()));
             }
             return rows.getFirst();
         }

@@ -22,7 +22,8 @@ public final class DatabaseQuota {
     private static final long NANOS_PER_STEP = 1_000;
     private static final int STEPS_PER_CALL = 200;
     private static final long SLICE_NANOS = 4_000_000;
-    private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    private static final VarHandle LONGS =
+            MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     // Offsets in the file that all processes share.
     private static final int BOOKED_UNTIL = 0;
@@ -32,12 +33,16 @@ public final class DatabaseQuota {
     private final ByteBuffer shared;
 
     public DatabaseQuota(Path folder) throws IOException {
-        url = "jdbc:sqlite:" + folder.resolve("shop.db") + "?journal_mode=WAL&synchronous=OFF&busy_timeout=2000";
-        try (var file = FileChannel.open(
-                folder.resolve("quota"),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE)) {
+        url =
+                "jdbc:sqlite:"
+                        + folder.resolve("shop.db")
+                        + "?journal_mode=WAL&synchronous=OFF&busy_timeout=2000";
+        try (var file =
+                FileChannel.open(
+                        folder.resolve("quota"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE)) {
             shared = file.map(FileChannel.MapMode.READ_WRITE, 0, 16);
         }
     }

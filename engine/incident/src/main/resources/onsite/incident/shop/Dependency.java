@@ -51,7 +51,8 @@ final class Dependency {
         }
     }
 
-    private Map<String, String> send(String path, Map<String, ?> fields, String traceparent) throws IOException {
+    private Map<String, String> send(String path, Map<String, ?> fields, String traceparent)
+            throws IOException {
         int timeout = settings.number("timeout", 3_000);
         var connection = (HttpURLConnection) address(path, timeout).openConnection();
         if (connection instanceof HttpsURLConnection secure) {
@@ -67,7 +68,8 @@ final class Dependency {
         }
         int status = connection.getResponseCode();
         try (var input = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            String body = input == null ? "" : new String(input.readAllBytes(), StandardCharsets.UTF_8);
+            String body =
+                    input == null ? "" : new String(input.readAllBytes(), StandardCharsets.UTF_8);
             if (status >= 400) {
                 throw new IOException("HTTP " + status + ", " + body);
             }
@@ -81,7 +83,9 @@ final class Dependency {
         do {
             String[] servers = settings.text(name).split(",");
             if (!servers[0].isEmpty()) {
-                return URI.create(servers[Math.floorMod(turn.getAndIncrement(), servers.length)] + path)
+                return URI.create(
+                                servers[Math.floorMod(turn.getAndIncrement(), servers.length)]
+                                        + path)
                         .toURL();
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));

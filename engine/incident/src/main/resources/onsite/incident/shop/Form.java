@@ -13,8 +13,8 @@ public final class Form {
 
     public static String encode(Map<String, ?> fields) {
         var form = new StringJoiner("&");
-        fields.forEach(
-                (name, value) -> form.add(name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8)));
+        fields.forEach((name, value) ->
+                form.add(name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8)));
         return form.toString();
     }
 

@@ -24,18 +24,21 @@ final class Mailer {
     }
 
     void start() {
-        Thread.ofPlatform().daemon().name("worker-1").start(() -> {
-            while (true) {
-                try {
-                    if (settings.isOn("serving")) {
-                        sendAll();
+        Thread.ofPlatform()
+                .daemon()
+                .name("worker-1")
+                .start(() -> {
+                    while (true) {
+                        try {
+                            if (settings.isOn("serving")) {
+                                sendAll();
+                            }
+                        } catch (SQLException e) {
+                            telemetry.error("The queue can't be updated", e);
+                        }
+                        LockSupport.parkNanos(PAUSE_NANOS);
                     }
-                } catch (SQLException e) {
-                    telemetry.error("The queue can't be updated", e);
-                }
-                LockSupport.parkNanos(PAUSE_NANOS);
-            }
-        });
+                });
     }
 
     /// Stops at a message that fails, so that confirmations stay in order.

@@ -12,7 +12,12 @@ final class Orders {
     private final Settings settings;
     private final Telemetry telemetry;
 
-    Orders(Database database, Stock stock, Dependency payments, Settings settings, Telemetry telemetry) {
+    Orders(
+            Database database,
+            Stock stock,
+            Dependency payments,
+            Settings settings,
+            Telemetry telemetry) {
         this.database = database;
         this.stock = stock;
         this.payments = payments;
@@ -46,7 +51,8 @@ final class Orders {
         return total;
     }
 
-    private static String insert(Database.Session db, String basket, int cents) throws SQLException {
+    private static String insert(Database.Session db, String basket, int cents)
+            throws SQLException {
         String sql = "INSERT INTO orders (basket, total) VALUES (?, ?) RETURNING id";
         return db.one(sql, basket, cents).get("id");
     }

@@ -24,7 +24,8 @@ final class PageCache {
         this.telemetry = telemetry;
     }
 
-    List<Map<String, String>> get(int category, Callable<List<Map<String, String>>> query) throws Exception {
+    List<Map<String, String>> get(int category, Callable<List<Map<String, String>>> query)
+            throws Exception {
         if (settings.number("cache") == 0) {
             return query.call();
         }
@@ -44,7 +45,8 @@ final class PageCache {
         }
     }
 
-    private List<Map<String, String>> load(int category, Callable<List<Map<String, String>>> query) throws Exception {
+    private List<Map<String, String>> load(int category, Callable<List<Map<String, String>>> query)
+            throws Exception {
         try {
             var teas = query.call();
             pages.put(category, new Page(teas, expiry(settings.number("cache") * 1_000L)));

@@ -29,7 +29,9 @@ final class Payments {
         // The bank charges once for each reference, however often we ask.
         String reference = "order-" + order;
         long began = System.nanoTime();
-        var answer = bank.post("/charges", Map.of("reference", reference, "order", order, "cents", cents));
+        var answer =
+                bank.post(
+                        "/charges", Map.of("reference", reference, "order", order, "cents", cents));
         if (System.nanoTime() - began > SLOW_NANOS) {
             telemetry.warn("The bank took more than 500 ms");
         }

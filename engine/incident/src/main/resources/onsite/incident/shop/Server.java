@@ -40,13 +40,14 @@ final class Server {
     private final Settings settings;
     private final Telemetry telemetry;
     private final Map<String, Route> routes = new HashMap<>();
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            1,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(WAITING_MAX),
-            Thread.ofPlatform().name("worker-", 1).factory());
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(
+                    1,
+                    1,
+                    1,
+                    TimeUnit.MINUTES,
+                    new ArrayBlockingQueue<>(WAITING_MAX),
+                    Thread.ofPlatform().name("worker-", 1).factory());
     private HttpServer http;
 
     Server(Settings settings, Telemetry telemetry) {
@@ -100,7 +101,8 @@ final class Server {
 
     private Telemetry.Span begin(HttpExchange exchange) {
         var span =
-                telemetry.begin(routeOf(exchange), exchange.getRequestHeaders().getFirst("traceparent"));
+                telemetry.begin(
+                        routeOf(exchange), exchange.getRequestHeaders().getFirst("traceparent"));
         String caller = exchange.getRequestHeaders().getFirst("X-Caller");
         return caller == null ? span : span.put("client.address", caller);
     }
@@ -117,7 +119,9 @@ final class Server {
     private Response answer(String name, Request request) {
         try {
             Route route = routes.get(name);
-            return route == null ? new Response(404, "There is no such page.") : route.answer(request);
+            return route == null
+                    ? new Response(404, "There is no such page.")
+                    : route.answer(request);
         } catch (Dependency.Unavailable e) {
             telemetry.error(e.getMessage(), e.getCause());
             return new Response(503, "Please try again in a minute.");

@@ -27,20 +27,37 @@ public final class Shop {
         switch (service) {
             case "catalog" -> {
                 var partner = new Dependency("partner", settings, telemetry);
-                var catalog = new Catalog(database, new Suggestions(partner, settings, telemetry), settings, telemetry);
+                var catalog =
+                        new Catalog(
+                                database,
+                                new Suggestions(partner, settings, telemetry),
+                                settings,
+                                telemetry);
                 server.route("GET", "/categories", catalog::category);
                 server.route("GET", "/search", catalog::search);
             }
             case "orders" -> {
                 var stock = new Stock(new Dependency("warehouse", settings, telemetry));
                 var payments = new Dependency("payments", settings, telemetry);
-                server.route("POST", "/orders", new Orders(database, stock, payments, settings, telemetry)::place);
+                server.route(
+                        "POST",
+                        "/orders",
+                        new Orders(database, stock, payments, settings, telemetry)::place);
             }
             case "payments" -> {
                 var bank = new Dependency("bank", settings, telemetry);
-                server.route("POST", "/charges", new Payments(database, bank, settings, telemetry)::charge);
+                server.route(
+                        "POST",
+                        "/charges",
+                        new Payments(database, bank, settings, telemetry)::charge);
             }
-            default -> new Mailer(database, new Dependency("mail", settings, telemetry), settings, telemetry).start();
+            default ->
+                    new Mailer(
+                                    database,
+                                    new Dependency("mail", settings, telemetry),
+                                    settings,
+                                    telemetry)
+                            .start();
         }
         int port = service.equals("mailer") ? 0 : server.start();
         telemetry.watchProcess();
@@ -60,7 +77,9 @@ public final class Shop {
             if (words[0].equals("configure")) {
                 settings.update(words[1]);
             } else {
-                Telemetry.print("diagnosis " + URLEncoder.encode(diagnose(words[1]), StandardCharsets.UTF_8));
+                Telemetry.print(
+                        "diagnosis "
+                                + URLEncoder.encode(diagnose(words[1]), StandardCharsets.UTF_8));
             }
             Telemetry.flush();
         }
@@ -68,11 +87,12 @@ public final class Shop {
 
     /// Runs one of `jcmd`'s commands, such as `threadPrint`.
     private static String diagnose(String command) throws JMException {
-        return (String) ManagementFactory.getPlatformMBeanServer()
-                .invoke(
-                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                        command,
-                        new Object[] {new String[0]},
-                        new String[] {String[].class.getName()});
+        return (String)
+                ManagementFactory.getPlatformMBeanServer()
+                        .invoke(
+                                new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                                command,
+                                new Object[] {new String[0]},
+                                new String[] {String[].class.getName()});
     }
 }

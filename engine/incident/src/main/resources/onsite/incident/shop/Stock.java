@@ -9,7 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Reserves rare teas at the warehouse. A basket gets all of its rare teas or none, so each one
 /// stays locked until the others are reserved, too.
 final class Stock {
-    private final Map<String, Lock> rare = Map.of("1", new ReentrantLock(), "2", new ReentrantLock());
+    private final Map<String, Lock> rare =
+            Map.of("1", new ReentrantLock(), "2", new ReentrantLock());
     private final Dependency warehouse;
 
     Stock(Dependency warehouse) {

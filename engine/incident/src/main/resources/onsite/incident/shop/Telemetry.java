@@ -20,10 +20,14 @@ import java.util.function.DoubleSupplier;
 /// What a server says about itself, one JSON object in each line: log lines, spans that have ended,
 /// and gauges once a second. The names are OpenTelemetry's where it has some.
 public final class Telemetry {
-    private static final PrintStream OUT = new PrintStream(
-            new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16), false, StandardCharsets.UTF_8);
+    private static final PrintStream OUT =
+            new PrintStream(
+                    new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16),
+                    false,
+                    StandardCharsets.UTF_8);
     private static final ThreadLocal<Span> CURRENT = new ThreadLocal<>();
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSxxx");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSxxx");
     private static final double MEBIBYTE = 1 << 20;
 
     /// A piece of work, such as a request or a query. Close it in the thread that began it.
@@ -105,19 +109,24 @@ public final class Telemetry {
         gauge("jvm.memory.limit", () -> runtime.maxMemory() / MEBIBYTE);
         gauge(
                 "process.cpu.percent",
-                percentOfTime(() -> ProcessHandle.current()
-                        .info()
-                        .totalCpuDuration()
-                        .orElse(Duration.ZERO)
-                        .toNanos()));
-        Thread.ofPlatform().daemon().name("telemetry").start(() -> {
-            while (true) {
-                // In the middle of each second, so that no second gets two reports.
-                LockSupport.parkUntil((System.currentTimeMillis() + 550) / 1_000 * 1_000 + 500);
-                reportGauges();
-                flush();
-            }
-        });
+                percentOfTime(() ->
+                        ProcessHandle.current()
+                                .info()
+                                .totalCpuDuration()
+                                .orElse(Duration.ZERO)
+                                .toNanos()));
+        Thread.ofPlatform()
+                .daemon()
+                .name("telemetry")
+                .start(() -> {
+                    while (true) {
+                        // In the middle of each second, so that no second gets two reports.
+                        LockSupport.parkUntil(
+                                (System.currentTimeMillis() + 550) / 1_000 * 1_000 + 500);
+                        reportGauges();
+                        flush();
+                    }
+                });
     }
 
     /// How fast a count of nanoseconds has grown since it was last read.
@@ -134,7 +143,8 @@ public final class Telemetry {
 
     public void reportGauges() {
         var values = new TreeMap<String, Object>();
-        gauges.forEach((name, value) -> values.put(name, Math.round(value.getAsDouble() * 10) / 10.0));
+        gauges.forEach(
+                (name, value) -> values.put(name, Math.round(value.getAsDouble() * 10) / 10.0));
         var line = line(OffsetDateTime.now());
         line.put("gauges", values);
         print(Json.of(line));
@@ -151,7 +161,9 @@ public final class Telemetry {
     /// @param traceparent what the caller sent, or null
     public Span begin(String name, String traceparent) {
         String[] parts = traceparent == null ? new String[0] : traceparent.split("-");
-        return parts.length == 4 ? new Span(name, parts[1], parts[2]) : new Span(name, randomId() + randomId(), "");
+        return parts.length == 4
+                ? new Span(name, parts[1], parts[2])
+                : new Span(name, randomId() + randomId(), "");
     }
 
     /// Adds an attribute to what this thread is doing.

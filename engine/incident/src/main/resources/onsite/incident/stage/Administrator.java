@@ -43,11 +43,12 @@ final class Administrator {
         telemetry.gauge("db.busy.limit", () -> 100);
         telemetry.gauge(
                 "db.transaction.oldest",
-                () -> jobs.values().stream()
-                        .filter(Job::transaction)
-                        .mapToLong(Job::seconds)
-                        .max()
-                        .orElse(0));
+                () ->
+                        jobs.values().stream()
+                                .filter(Job::transaction)
+                                .mapToLong(Job::seconds)
+                                .max()
+                                .orElse(0));
         telemetry.gauge("queue.length", this::queueLength);
     }
 
@@ -74,7 +75,10 @@ final class Administrator {
     /// If somebody has broken the table, customers go by what they saw last.
     synchronized Product product(int id) {
         try (var statement = own.createStatement();
-                var row = statement.executeQuery("SELECT category, cents, discount FROM products WHERE id = " + id)) {
+                var row =
+                        statement.executeQuery(
+                                "SELECT category, cents, discount FROM products WHERE id = "
+                                        + id)) {
             if (row.next()) {
                 products.put(id, new Product(row.getInt(1), row.getInt(2), row.getInt(3)));
             }
@@ -86,7 +90,9 @@ final class Administrator {
 
     private synchronized int queueLength() {
         try (var statement = own.createStatement();
-                var row = statement.executeQuery("SELECT count(*) FROM outbox WHERE state = 'waiting'")) {
+                var row =
+                        statement.executeQuery(
+                                "SELECT count(*) FROM outbox WHERE state = 'waiting'")) {
             return row.getInt(1);
         } catch (SQLException e) {
             return 0;
@@ -104,7 +110,8 @@ final class Administrator {
             throw new Supervisor.Refusal(
                     "Write one SQL statement that starts with a word such as SELECT, UPDATE or CREATE.");
         }
-        if (sql.replaceAll("'[^']*'", "").matches("(?is)(?!\\s*create\\s+trigger).*;\\s*[^\\s;].*")) {
+        if (sql.replaceAll("'[^']*'", "")
+                .matches("(?is)(?!\\s*create\\s+trigger).*;\\s*[^\\s;].*")) {
             throw new Supervisor.Refusal("Run one statement at a time.");
         }
         try (var connection = quota.connectWithoutQuota();
@@ -116,7 +123,8 @@ final class Administrator {
                     : Map.of("changed", statement.getUpdateCount());
         } catch (SQLException e) {
             if (e.getMessage().contains("SQLITE_INTERRUPT")) {
-                throw new Supervisor.Refusal("The statement was canceled after " + STATEMENT_SECONDS + " seconds.");
+                throw new Supervisor.Refusal(
+                        "The statement was canceled after " + STATEMENT_SECONDS + " seconds.");
             }
             throw e;
         }
@@ -159,8 +167,13 @@ final class Administrator {
 
     Map<String, Object> jobs() {
         var rows = new ArrayList<List<Object>>();
-        jobs.forEach((name, job) -> rows.add(List.of(
-                name, job.sql(), job.transaction() ? "in a transaction" : "commits each statement", job.seconds())));
+        jobs.forEach((name, job) ->
+                rows.add(
+                        List.of(
+                                name,
+                                job.sql(),
+                                job.transaction() ? "in a transaction" : "commits each statement",
+                                job.seconds())));
         return Map.of("columns", List.of("job", "statement", "state", "seconds"), "rows", rows);
     }
 

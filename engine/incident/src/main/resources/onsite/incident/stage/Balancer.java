@@ -31,15 +31,21 @@ final class Balancer {
     }
 
     String limit(String client, boolean on) {
-        if (on ? limited.putIfAbsent(client, new AtomicLong()) != null : limited.remove(client) == null) {
-            throw new Supervisor.Refusal(client + (on ? " already has a limit." : " has no limit."));
+        if (on
+                ? limited.putIfAbsent(client, new AtomicLong()) != null
+                : limited.remove(client) == null) {
+            throw new Supervisor.Refusal(
+                    client + (on ? " already has a limit." : " has no limit."));
         }
-        return on ? "Limited " + client + " to one request a second." : "Removed the limit for " + client + ".";
+        return on
+                ? "Limited " + client + " to one request a second."
+                : "Removed the limit for " + client + ".";
     }
 
     /// @param form for an order; empty for a page
     Answer send(String client, String path, String form) {
-        String route = (form.isEmpty() ? "GET /" : "POST /") + path.substring(1).split("[/?]", -1)[0];
+        String route =
+                (form.isEmpty() ? "GET /" : "POST /") + path.substring(1).split("[/?]", -1)[0];
         String service = form.isEmpty() ? "catalog" : "orders";
         try (var span = telemetry.begin(route, null)) {
             span.put("url.path", path).put("client.address", client).put("upstream", service);
@@ -49,7 +55,8 @@ final class Balancer {
         }
     }
 
-    private Answer forward(String client, String service, String path, String form, Telemetry.Span span) {
+    private Answer forward(
+            String client, String service, String path, String form, Telemetry.Span span) {
         AtomicLong last = limited.get(client);
         long second = System.currentTimeMillis() / 1_000;
         if (last != null && last.getAndSet(second) == second) {
@@ -86,7 +93,9 @@ final class Balancer {
         }
         int status = connection.getResponseCode();
         try (var input = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            return new Answer(status, input == null ? "" : new String(input.readAllBytes(), StandardCharsets.UTF_8));
+            return new Answer(
+                    status,
+                    input == null ? "" : new String(input.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 }

@@ -53,10 +53,15 @@ final class Certificates {
     SSLContext serverContext() throws GeneralSecurityException, IOException {
         byte[] renewed = encoded(Instant.now().plus(Duration.ofDays(365)));
         var certificate =
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(renewed));
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificate(new ByteArrayInputStream(renewed));
         var store = KeyStore.getInstance("JKS");
         store.load(null, null);
-        store.setKeyEntry("bank", keys.getPrivate(), new char[0], new java.security.cert.Certificate[] {certificate});
+        store.setKeyEntry(
+                "bank",
+                keys.getPrivate(),
+                new char[0],
+                new java.security.cert.Certificate[] {certificate});
         var managers = KeyManagerFactory.getInstance("SunX509");
         managers.init(store, new char[0]);
         var context = SSLContext.getInstance("TLS");
@@ -65,18 +70,22 @@ final class Certificates {
     }
 
     private byte[] encoded(Instant end) throws GeneralSecurityException {
-        byte[] name = der(SEQUENCE, der(0x31, der(SEQUENCE, COMMON_NAME, der(0x0c, ascii("bank.example")))));
+        byte[] name =
+                der(
+                        SEQUENCE,
+                        der(0x31, der(SEQUENCE, COMMON_NAME, der(0x0c, ascii("bank.example")))));
         byte[] validity = der(SEQUENCE, time(end.minus(Duration.ofDays(366))), time(end));
-        byte[] signed = der(
-                SEQUENCE,
-                VERSION_3,
-                SERIAL_1,
-                ECDSA_WITH_SHA256,
-                name,
-                validity,
-                name,
-                keys.getPublic().getEncoded(),
-                FOR_LOOPBACK);
+        byte[] signed =
+                der(
+                        SEQUENCE,
+                        VERSION_3,
+                        SERIAL_1,
+                        ECDSA_WITH_SHA256,
+                        name,
+                        validity,
+                        name,
+                        keys.getPublic().getEncoded(),
+                        FOR_LOOPBACK);
         var signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(keys.getPrivate());
         signature.update(signed);

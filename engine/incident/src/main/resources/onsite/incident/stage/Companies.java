@@ -59,7 +59,8 @@ final class Companies {
             HttpsServer https = HttpsServer.create(anyPort, 200);
             https.setHttpsConfigurator(new HttpsConfigurator(certificates.serverContext()));
             start(https, "https", "bank");
-            servers.share("certificate", certificates.until(Instant.now().plus(Duration.ofHours(1))));
+            servers.share(
+                    "certificate", certificates.until(Instant.now().plus(Duration.ofHours(1))));
             isRenewed = false;
         }
     }
@@ -74,19 +75,28 @@ final class Companies {
     }
 
     private static void serve(HttpServer server, String path, Service service) {
-        server.createContext(path, exchange -> {
-            try (exchange) {
-                var fields = Form.decode(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-                byte[] body = Form.encode(service.answer(fields)).getBytes(StandardCharsets.UTF_8);
-                exchange.sendResponseHeaders(200, body.length);
-                exchange.getResponseBody().write(body);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
+        server.createContext(
+                path,
+                exchange -> {
+                    try (exchange) {
+                        var fields =
+                                Form.decode(
+                                        new String(
+                                                exchange.getRequestBody().readAllBytes(),
+                                                StandardCharsets.UTF_8));
+                        byte[] body =
+                                Form.encode(service.answer(fields))
+                                        .getBytes(StandardCharsets.UTF_8);
+                        exchange.sendResponseHeaders(200, body.length);
+                        exchange.getResponseBody().write(body);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
     }
 
-    private static Map<String, String> after(int millis, Map<String, String> answer) throws InterruptedException {
+    private static Map<String, String> after(int millis, Map<String, String> answer)
+            throws InterruptedException {
         Thread.sleep(millis);
         return answer;
     }
@@ -101,8 +111,11 @@ final class Companies {
         int cents = Integer.parseInt(fields.get("cents"));
         boolean slow = Customers.isAmong(calls.incrementAndGet(), dials.get("slow-bank"));
         return after(
-                dials.get("bank") + (cents >= LARGE_CENTS ? LARGE_MILLIS : 0) + (slow ? SLOW_MILLIS : 0),
-                answers.computeIfAbsent(fields.get("reference"), _ -> decide(fields.get("order"), cents)));
+                dials.get("bank")
+                        + (cents >= LARGE_CENTS ? LARGE_MILLIS : 0)
+                        + (slow ? SLOW_MILLIS : 0),
+                answers.computeIfAbsent(
+                        fields.get("reference"), _ -> decide(fields.get("order"), cents)));
     }
 
     private Map<String, String> decide(String order, int cents) {

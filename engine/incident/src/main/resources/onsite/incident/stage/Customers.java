@@ -44,7 +44,11 @@ final class Customers {
     private volatile String monitored = "/categories/20";
     private volatile boolean sale;
 
-    Customers(Map<String, Integer> dials, Balancer balancer, Companies companies, Administrator administrator) {
+    Customers(
+            Map<String, Integer> dials,
+            Balancer balancer,
+            Companies companies,
+            Administrator administrator) {
         this.dials = dials;
         this.balancer = balancer;
         this.companies = companies;
@@ -80,7 +84,10 @@ final class Customers {
             if (left > 0) {
                 schedule(dials.get("browse"), left, this::browse);
                 schedule(dials.get("buy"), left, this::buy);
-                schedule(dials.get("crawler"), left, () -> balancer.send("203.0.113.77", "/search?word=oolong", ""));
+                schedule(
+                        dials.get("crawler"),
+                        left,
+                        () -> balancer.send("203.0.113.77", "/search?word=oolong", ""));
                 schedule(1, left, this::check);
             }
             while (System.currentTimeMillis() < (second + 1) * SECOND) {
@@ -96,7 +103,9 @@ final class Customers {
     private void schedule(int count, long withinMillis, Runnable request) {
         for (int i = 0; i < count; i++) {
             arrivals.schedule(
-                    () -> Supervisor.THREADS.execute(request), random.nextLong(withinMillis), TimeUnit.MILLISECONDS);
+                    () -> Supervisor.THREADS.execute(request),
+                    random.nextLong(withinMillis),
+                    TimeUnit.MILLISECONDS);
         }
     }
 
@@ -117,7 +126,11 @@ final class Customers {
         if (answer.status() < 400 || answer.status() == 402) {
             count(journey, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
         } else {
-            count(journey, answer.status() == 504 ? "No answer within 5 seconds" : "HTTP " + answer.status());
+            count(
+                    journey,
+                    answer.status() == 504
+                            ? "No answer within 5 seconds"
+                            : "HTTP " + answer.status());
         }
         return answer;
     }
@@ -129,11 +142,15 @@ final class Customers {
     /// One in ten searches. The others follow a link, and a third of them are signed in.
     private void browse() {
         int n = views.incrementAndGet();
-        String visitor = isAmong(n, dials.get("newcomers")) ? "new-" + n : "regular-" + n % REGULARS;
-        int category =
-                administrator.product(1 + random.nextInt(TEAS + GIFT_BOXES)).category();
+        String visitor =
+                isAmong(n, dials.get("newcomers")) ? "new-" + n : "regular-" + n % REGULARS;
+        int category = administrator.product(1 + random.nextInt(TEAS + GIFT_BOXES)).category();
         String page =
-                "/categories/" + category + "?visitor=" + visitor + (n % 3 == 0 ? "&account=" + n % REGULARS : "");
+                "/categories/"
+                        + category
+                        + "?visitor="
+                        + visitor
+                        + (n % 3 == 0 ? "&account=" + n % REGULARS : "");
         send("browse", address(), n % 10 == 0 ? "/search?word=summer" : page, "");
     }
 
@@ -146,15 +163,21 @@ final class Customers {
             basket = List.of(TEAS + 1 + n % GIFT_BOXES);
         }
         int before = price(basket);
-        String form = Form.encode(
-                Map.of("basket", basket.stream().map(String::valueOf).collect(Collectors.joining(","))));
+        String form =
+                Form.encode(
+                        Map.of(
+                                "basket",
+                                basket.stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(","))));
         Balancer.Answer answer = send("buy", address(), "/orders", form);
         if (answer.status() == 201) {
             // Nobody complains about a price that changed while they paid.
-            var paid = new Paid(
-                    Form.decode(answer.body()).getOrDefault("order", ""),
-                    Math.max(before, price(basket)),
-                    System.currentTimeMillis());
+            var paid =
+                    new Paid(
+                            Form.decode(answer.body()).getOrDefault("order", ""),
+                            Math.max(before, price(basket)),
+                            System.currentTimeMillis());
             awaitingMail.add(paid);
             awaitingStatement.add(paid);
         }
@@ -196,8 +219,9 @@ final class Customers {
             support.warn("A customer writes: I see more than one charge for order " + paid.order());
         } else if (cents > paid.cents()) {
             count("statement", "Charged more than the price on the page");
-            support.warn("A customer writes: order %s cost %d cents on the page, but you charged %d"
-                    .formatted(paid.order(), paid.cents(), cents));
+            support.warn(
+                    "A customer writes: order %s cost %d cents on the page, but you charged %d"
+                            .formatted(paid.order(), paid.cents(), cents));
         } else {
             count("statement", 0);
         }

@@ -60,29 +60,32 @@ final class Servers {
     }
 
     /// Doesn't wait for it.
-    synchronized void launch(String name, String release, String jar, String megabytes, String settings)
+    synchronized void launch(
+            String name, String release, String jar, String megabytes, String settings)
             throws IOException {
         var command = new ArrayList<>(java);
         // The driver has unpacked its library for us, so no server has to do that again.
         try (var libraries = Files.newDirectoryStream(data, "sqlite-*.{so,dylib,jnilib}")) {
             for (Path library : libraries) {
                 command.addAll(
-                        List.of("-Dorg.sqlite.lib.path=" + data, "-Dorg.sqlite.lib.name=" + library.getFileName()));
+                        List.of(
+                                "-Dorg.sqlite.lib.path=" + data,
+                                "-Dorg.sqlite.lib.name=" + library.getFileName()));
             }
         }
-        command.addAll(List.of(
-                "-Xms" + megabytes + "m",
-                "-Xmx" + megabytes + "m",
-                "-Xmn6m",
-                "-cp",
-                classPath + File.pathSeparator + jar,
-                "shop.Shop",
-                name,
-                release,
-                data.toString(),
-                settings + "&name=" + name + "&" + Form.encode(shared)));
-        var server = new Running(
-                new ProcessBuilder(command).redirectErrorStream(true).start());
+        command.addAll(
+                List.of(
+                        "-Xms" + megabytes + "m",
+                        "-Xmx" + megabytes + "m",
+                        "-Xmn6m",
+                        "-cp",
+                        classPath + File.pathSeparator + jar,
+                        "shop.Shop",
+                        name,
+                        release,
+                        data.toString(),
+                        settings + "&name=" + name + "&" + Form.encode(shared)));
+        var server = new Running(new ProcessBuilder(command).redirectErrorStream(true).start());
         running.put(name, server);
         var log = new Telemetry(name.substring(0, name.indexOf('-')), name, release);
         Supervisor.THREADS.execute(() -> read(name, server, log));
@@ -98,7 +101,8 @@ final class Servers {
                     server.port.complete(Integer.valueOf(line.substring("ready ".length())));
                 } else if (line.startsWith("diagnosis ")) {
                     server.diagnosis.complete(
-                            URLDecoder.decode(line.substring("diagnosis ".length()), StandardCharsets.UTF_8));
+                            URLDecoder.decode(
+                                    line.substring("diagnosis ".length()), StandardCharsets.UTF_8));
                 } else if (!line.startsWith("\t") && !line.isBlank()) {
                     last = line;
                     log.error(line);
@@ -111,7 +115,8 @@ final class Servers {
             last = e.getMessage();
         }
         boolean wasReady =
-                !server.port.completeExceptionally(new Supervisor.Refusal("Server " + name + " didn't start: " + last));
+                !server.port.completeExceptionally(
+                        new Supervisor.Refusal("Server " + name + " didn't start: " + last));
         if (wasReady && !server.stopping) {
             route(name, false);
             log.error("The process ended, and starts again in 10 seconds");
@@ -125,7 +130,8 @@ final class Servers {
         } catch (ExecutionException e) {
             throw new Supervisor.Refusal(e.getCause().getMessage());
         } catch (TimeoutException e) {
-            throw new Supervisor.Refusal("Server " + name + " didn't start within " + START_SECONDS + " seconds.");
+            throw new Supervisor.Refusal(
+                    "Server " + name + " didn't start within " + START_SECONDS + " seconds.");
         }
     }
 

@@ -49,13 +49,17 @@ public final class Supervisor {
 
     public static void main(String[] arguments) throws IOException {
         System.setProperty("org.sqlite.tmpdir", arguments[0]);
-        var supervisor = new Supervisor(
-                Path.of(arguments[0]), arguments[1], List.of(arguments).subList(2, arguments.length));
+        var supervisor =
+                new Supervisor(
+                        Path.of(arguments[0]),
+                        arguments[1],
+                        List.of(arguments).subList(2, arguments.length));
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
-            List<String> words = Stream.of(line.split(" ", -1))
-                    .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
-                    .toList();
+            List<String> words =
+                    Stream.of(line.split(" ", -1))
+                            .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
+                            .toList();
             THREADS.execute(() -> supervisor.reply(words));
         }
         ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
@@ -110,9 +114,13 @@ public final class Supervisor {
             case "prepare" -> administrator.prepare(with.get(0));
             case "migrate" -> administrator.migrate(with.get(0), with.get(1));
             case "job" ->
-                administrator.start(
-                        with.get(0), with.get(1), Integer.parseInt(with.get(2)), Boolean.parseBoolean(with.get(3)));
-            case "launch" -> servers.launch(with.get(0), with.get(1), with.get(2), with.get(3), with.get(4));
+                    administrator.start(
+                            with.get(0),
+                            with.get(1),
+                            Integer.parseInt(with.get(2)),
+                            Boolean.parseBoolean(with.get(3)));
+            case "launch" ->
+                    servers.launch(with.get(0), with.get(1), with.get(2), with.get(3), with.get(4));
             case "await" -> servers.await(with.get(0));
             case "route" -> servers.route(with.get(0), Boolean.parseBoolean(with.get(1)));
             case "configure" -> servers.configure(with.get(0), with.get(1));

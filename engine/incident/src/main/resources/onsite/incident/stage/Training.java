@@ -47,7 +47,11 @@ public final class Training {
         ProcessHandle.current().info().totalCpuDuration();
         URLDecoder.decode(URLEncoder.encode("a b", StandardCharsets.UTF_8), StandardCharsets.UTF_8)
                 .matches("a(?!b).*");
-        Stream.of(2, 1).filter(n -> n > 0).sorted().map(String::valueOf).collect(Collectors.joining(","));
+        Stream.of(2, 1)
+                .filter(n -> n > 0)
+                .sorted()
+                .map(String::valueOf)
+                .collect(Collectors.joining(","));
         List.of(1).stream().mapToInt(n -> n).sum();
         Executors.newSingleThreadScheduledExecutor()
                 .schedule(() -> 1, 1, TimeUnit.MILLISECONDS)
@@ -56,20 +60,26 @@ public final class Training {
     }
 
     private static void store(Path folder) throws IOException, SQLException {
-        try (var file = FileChannel.open(
-                folder.resolve("quota"),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE)) {
-            VarHandle longs = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
+        try (var file =
+                FileChannel.open(
+                        folder.resolve("quota"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE)) {
+            VarHandle longs =
+                    MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
             ByteBuffer shared = file.map(FileChannel.MapMode.READ_WRITE, 0, 16);
             longs.compareAndSet(shared, 0, (long) longs.getVolatile(shared, 0), 1L);
         }
-        try (var connection = DriverManager.getConnection(
-                        "jdbc:sqlite:" + folder.resolve("shop.db") + "?journal_mode=WAL&synchronous=OFF");
+        try (var connection =
+                        DriverManager.getConnection(
+                                "jdbc:sqlite:"
+                                        + folder.resolve("shop.db")
+                                        + "?journal_mode=WAL&synchronous=OFF");
                 var plain = connection.createStatement()) {
             plain.executeUpdate("CREATE TABLE t (n)");
-            try (var statement = connection.prepareStatement("INSERT INTO t VALUES (?) RETURNING n")) {
+            try (var statement =
+                    connection.prepareStatement("INSERT INTO t VALUES (?) RETURNING n")) {
                 statement.setObject(1, "one");
                 statement.execute();
                 var rows = statement.getResultSet();
@@ -82,26 +92,30 @@ public final class Training {
 
     private static void serve() throws IOException {
         var http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
-        http.setExecutor(new ThreadPoolExecutor(
-                1,
-                1,
-                1,
-                TimeUnit.MINUTES,
-                new ArrayBlockingQueue<>(1),
-                Thread.ofPlatform().name("worker-", 1).factory()));
-        http.createContext("/", exchange -> {
-            try (exchange) {
-                byte[] body = exchange.getRequestBody().readAllBytes();
-                exchange.sendResponseHeaders(200, body.length);
-                exchange.getResponseBody().write(body);
-            }
-        });
+        http.setExecutor(
+                new ThreadPoolExecutor(
+                        1,
+                        1,
+                        1,
+                        TimeUnit.MINUTES,
+                        new ArrayBlockingQueue<>(1),
+                        Thread.ofPlatform().name("worker-", 1).factory()));
+        http.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        byte[] body = exchange.getRequestBody().readAllBytes();
+                        exchange.sendResponseHeaders(200, body.length);
+                        exchange.getResponseBody().write(body);
+                    }
+                });
         http.start();
         for (int i = 0; i < 2; i++) {
-            var connection = (HttpURLConnection)
-                    URI.create("http://127.0.0.1:" + http.getAddress().getPort() + "/")
-                            .toURL()
-                            .openConnection();
+            var connection =
+                    (HttpURLConnection)
+                            URI.create("http://127.0.0.1:" + http.getAddress().getPort() + "/")
+                                    .toURL()
+                                    .openConnection();
             connection.setConnectTimeout(60_000);
             connection.setReadTimeout(60_000);
             connection.setDoOutput(true);
